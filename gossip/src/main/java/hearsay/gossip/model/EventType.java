@@ -124,7 +124,17 @@ public enum EventType {
     /// A replica has loaded all data of its master.
     FULL_SYNC("full-sync"),
     /// A replica continues from the data that it has.
-    PARTIAL_SYNC("partial-sync");
+    PARTIAL_SYNC("partial-sync"),
+    /// The node opens a slot, to migrate it to a target.
+    GIVES_SLOT("gives-slot"),
+    /// The node opens a slot, to import it from a source.
+    TAKES_SLOT("takes-slot"),
+    /// The node closes a slot by `CLUSTER SETSLOT STABLE`.
+    CLOSES_SLOT("closes-slot"),
+    /// The node gives a slot its owner, as `CLUSTER SETSLOT NODE` does at the end of a migration.
+    ASSIGNS_SLOT("assigns-slot"),
+    /// The node learns from a peer that slots have a new owner.
+    SEES_OWNER("sees-owner");
 
     private final String keyword;
 

@@ -61,6 +61,26 @@ class ActorGroupsIT extends ActorFixture {
     }
 
     @Test
+    void slot_opens_and_changes_its_owner_as_events() {
+        var cluster = ActorCluster.spawn(testKit, 2, 0, NO_FAILURES);
+        var source = new Client(cluster.node(7001));
+        var target = new Client(cluster.node(7000));
+        var atSource = subscribe(cluster.node(7001));
+        var atTarget = subscribe(cluster.node(7000));
+
+        target.call("CLUSTER SETSLOT 15495 IMPORTING " + source.call("CLUSTER MYID"));
+        target.call("CLUSTER SETSLOT 15495 NODE " + target.call("CLUSTER MYID"));
+
+        assertThat(until("takes-slot", atTarget).getLast().fields())
+                .isEqualTo(Map.of("slots", "15495", "source", "7001"));
+        assertThat(until("assigns-slot", atTarget).getLast().fields())
+                .containsEntry("owner", "7000");
+        assertThat(until("sees-owner", atSource).getLast().fields())
+                .containsEntry("slots", "15495")
+                .containsEntry("owner", "7000");
+    }
+
+    @Test
     void large_value_reaches_a_replica_in_the_stream_and_in_a_snapshot() {
         var cluster = ActorCluster.spawn(testKit, 1, 1, NO_FAILURES, "rdbcompression no");
         new Client(cluster.master(0)).call("SET a " + "x".repeat(5_000_000));

@@ -15,7 +15,7 @@ class EventTypeTest {
         var published =
                 Stream.of(Topology.Kind.values())
                         .flatMap(kind -> ProtocolEvents.names(kind, Observer.MODEL).stream())
-                        .filter(name -> !name.matches("log|ended|gave-up|sentinel-.*"))
+                        .filter(name -> !name.matches("log|ended|gave-up|stalls|sentinel-.*"))
                         .toList();
         assertThat(Stream.of(EventType.values()).map(EventType::keyword))
                 .hasSameElementsAs(published);

@@ -40,6 +40,11 @@ public sealed interface Fact {
     /// @param start the text of the event with which it began
     record FaultEnded(String start) implements Fact {}
 
+    /// A node was already running when the event log began.
+    ///
+    /// @param master the node with which it was in sync; "" for a master
+    record AlreadyRunning(String master) implements Fact {}
+
     /// A client fault has hit a command or a connection.
     record RuleHit(ClientFaultRule rule) implements Fact {}
 

@@ -118,6 +118,11 @@ public final class EventLog {
         };
     }
 
+    /// Keeps the cluster events of a type from now on, whatever their level.
+    public void keep(String type) {
+        var unused = subscribe(type, entry -> {});
+    }
+
     /// A subscription made by [#subscribe]. Stopping it is idempotent.
     @FunctionalInterface
     public interface LogSubscription {

@@ -118,6 +118,7 @@ public final class EventNames {
                         WorldEvent.TRIGGERS,
                         PlatformEvents.TRIGGERS,
                         SentinelMilestoneEvent.TYPES,
+                        SentinelViewEvent.TYPES,
                         MigrationStateEvent.TYPES,
                         NAMES.values(),
                         List.of(STATE_OK, STATE_FAIL))

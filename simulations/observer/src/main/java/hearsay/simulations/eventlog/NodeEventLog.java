@@ -2,6 +2,7 @@ package hearsay.simulations.eventlog;
 
 import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.node.port.Log;
+import hearsay.simulations.serverlog.SentinelLogParser;
 import hearsay.simulations.testbed.Fact;
 import java.util.Optional;
 
@@ -23,6 +24,8 @@ final class NodeEventLog implements Log {
     @Override
     public void log(Level level, String text) {
         eventLog.note(node, level, LogLine.of(text));
+        SentinelViewEvent.parse(text).ifPresent(event -> eventLog.note(node, event));
+        SentinelLogParser.ownIdIn(text).ifPresent(id -> eventLog.names().put(id, node));
     }
 
     @Override

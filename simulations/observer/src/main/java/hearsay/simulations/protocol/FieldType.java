@@ -37,6 +37,9 @@ public enum FieldType {
                     "candidate",
                     "leader",
                     "reporter",
+                    "source",
+                    "target",
+                    "owner",
                     "gossip",
                     "suspected",
                     "failed",
@@ -55,6 +58,7 @@ public enum FieldType {
     /// Returns the words that a field can have; none unless its type is [#WORDS].
     public static List<String> wordsOf(String field) {
         return switch (field) {
+            case "cause" -> List.of("fork", "save", "free", "script", "command", "lookup");
             case "role" -> List.of("master", "replica");
             case "state" -> List.of("ok", "fail");
             case "probe" -> List.of("startup", "liveness", "readiness");

@@ -15,7 +15,8 @@ public final class Participants {
 
     /// Returns whether a Sentinel, or another node, can have an event or send a message.
     public static boolean canCause(String name, boolean isSentinel) {
-        if (name.matches("view|log|ended|gave-up") || ProtocolEvents.isPodEvent(name)) return true;
+        if (name.matches("view|log|ended|gave-up|stalls") || ProtocolEvents.isPodEvent(name))
+            return true;
         return isSentinel
                 == MessageType.find(name)
                         .map(MessageType::isOfSentinel)

@@ -5,6 +5,7 @@ import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.LogLine;
 import hearsay.simulations.eventlog.MemberEvent;
 import hearsay.simulations.eventlog.PlatformEvents;
+import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.serverlog.SentinelLine;
 import hearsay.simulations.serverlog.ServerEvent;
@@ -83,7 +84,13 @@ public final class ProtocolEvents {
         define(
                 Observer.MODEL,
                 cluster,
-                "trusts-again about=node, takes-slots slots epoch, ranks-lower rank delay=addedMillis, is-overtaken epoch, waits reason");
+                """
+                trusts-again about=node, takes-slots slots epoch, ranks-lower rank delay=addedMillis,
+                is-overtaken epoch, waits reason, gives-slot slots=slot target=to,
+                takes-slot slots=slot source=from, closes-slot slots=slot, assigns-slot slots=slot owner,
+                sees-owner slots owner epoch\
+                """);
+        define(Observer.MODEL, Optional.empty(), "stalls cause");
         define(
                 Observer.REAL_SERVERS,
                 Optional.empty(),
@@ -166,6 +173,9 @@ public final class ProtocolEvents {
 
     /// Returns the event of a log entry; empty if tests cannot wait for it.
     public static Optional<Occurrence> of(EventLogEntry entry) {
+        if (entry.is(WorldEvent.PAUSE) && entry.source().matches("\\d{1,5}"))
+            return PlatformEvents.detail(entry, PlatformEvents.CAUSE, Object.class)
+                    .map(cause -> create(entry, "stalls", field -> cause));
         if (!(DEFINITIONS.containsKey(entry.type()) || isPodEvent(entry.type()))
                 || entry.is(Fact.Kind.INITIAL_ROLE)
                 || !entry.source().matches("\\d{1,5}")) return Optional.empty();

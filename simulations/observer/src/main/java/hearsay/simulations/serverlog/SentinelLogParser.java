@@ -1,5 +1,6 @@
 package hearsay.simulations.serverlog;
 
+import hearsay.gossip.model.NodeId;
 import hearsay.sentinel.model.Milestone;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,6 +53,14 @@ public final class SentinelLogParser {
         Matcher vote = PEER_VOTE.matcher(message);
         if (vote.matches()) recordVote(vote.group(1), vote.group(2), Long.parseLong(vote.group(3)));
         return SentinelLine.read(message, this::parseEvent);
+    }
+
+    /// Returns the ID with which a Sentinel introduces itself in a message.
+    public static Optional<NodeId> ownIdIn(String message) {
+        if (!message.startsWith(OWN_ID)) return Optional.empty();
+        return Optional.of(message.substring(OWN_ID.length()))
+                .filter(NodeId::isValid)
+                .map(NodeId::new);
     }
 
     /// Names what [#parse] remembers of a message that is no event; empty if it remembers nothing.

@@ -14,6 +14,7 @@ import hearsay.simulations.eventlog.MigrationStateEvent;
 import hearsay.simulations.eventlog.NodeNames;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.SentinelMilestoneEvent;
+import hearsay.simulations.eventlog.SentinelViewEvent;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.serverlog.SentinelLine;
 import hearsay.simulations.serverlog.ServerEvent;
@@ -28,6 +29,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Folds the entries of an event log into changes of state.
 final class StateReader {
@@ -78,12 +80,14 @@ final class StateReader {
                 if (!migration.reason().isEmpty())
                     enter(State.SETBACK, "failed its " + entry.text());
             }
+            case SentinelViewEvent view -> onSentinelView(view);
             case LogLine line -> onLogLine(entry);
             default -> {}
         }
     }
 
     private void onWorldEvent(WorldEvent event, EventLogEntry entry) {
+        if (event.fact() instanceof Fact.AlreadyRunning(String master)) assumeRole(master);
         switch (event.type()) {
             case WorldEvent.CRASH ->
                     exit(
@@ -127,6 +131,18 @@ final class StateReader {
                     WorldEvent.SERVICE ->
                     enter(State.PLATFORM, event.text());
             default -> {}
+        }
+    }
+
+    /// Enters the states that a node had before the event log began.
+    private void assumeRole(String master) {
+        long before = -1;
+        states.enter(before, subject, State.UP, "", "ran");
+        if (master.isEmpty())
+            states.enter(before, subject, State.INITIAL_MASTER, "", "was a master");
+        else {
+            states.enter(before, subject, State.REPLICA, master, "followed " + PEER);
+            states.enter(before, subject, State.FULLY_SYNCED, master, "was in sync");
         }
     }
 
@@ -219,6 +235,7 @@ final class StateReader {
     }
 
     private void onClusterEvent(ClusterLogEvent event, EventLogEntry entry) {
+        isCluster = true;
         switch (event) {
             case ClusterLogEvent.Suspected e ->
                     enter(State.SUSPECTS, names.of(e.node()), "suspected " + PEER + " (PFAIL)");
@@ -227,7 +244,6 @@ final class StateReader {
             case ClusterLogEvent.SuspicionLifted e -> trust(names.of(e.node().id()));
             case ClusterLogEvent.FailCleared e -> trust(names.of(e.node().id()));
             case ClusterLogEvent.StateChanged e -> {
-                isCluster = true;
                 if (entry.is(EventNames.STATE_OK)) enter(State.SERVING, "served clients");
                 else enter(State.REFUSING, "refused clients (CLUSTERDOWN)");
             }
@@ -315,7 +331,9 @@ final class StateReader {
             case LOAD_FAILED, REPLAY_FAILED, CRASHED ->
                     enter(State.SETBACK, "logged \"" + line + "\"");
             default -> {
-                if (SentinelLine.isEvent(line)) SentinelLine.read(line, this::onSentinelEvent);
+                if (SentinelLine.isEvent(line))
+                    SentinelLine.read(line, StateReader::describeAbort)
+                            .ifPresent(text -> enter(State.SETBACK, text));
                 else
                     ServerEvent.masterOf(line)
                             .ifPresentOrElse(
@@ -325,32 +343,22 @@ final class StateReader {
         }
     }
 
-    private SentinelLine onSentinelEvent(SentinelLine line) {
-        switch (line.type()) {
-            case "+sdown" -> enter(State.SUSPECTS, portOf(line), "saw " + PEER + " down (SDOWN)");
-            case "+odown" ->
-                    enter(
-                            State.CONVICTS,
-                            portOf(line),
-                            "had a quorum against " + PEER + " (ODOWN)");
-            case "-sdown" -> trust(portOf(line));
-            case "+convert-to-slave" -> enter(State.CANDIDATE, "demoted " + portOf(line));
-            default -> {
-                if (line.isAbort())
-                    enter(
-                            State.SETBACK,
-                            "gave up the failover of "
-                                    + line.masterName()
-                                    + " ("
-                                    + line.abortReason()
-                                    + ")");
-            }
+    private void onSentinelView(SentinelViewEvent view) {
+        String peer = view.instance();
+        switch (view.kind()) {
+            case SDOWN -> enter(State.SUSPECTS, peer, "saw " + PEER + " down (SDOWN)");
+            case ODOWN -> enter(State.CONVICTS, peer, "had a quorum against " + PEER + " (ODOWN)");
+            case SDOWN_CLEARED -> trust(peer);
+            case DEMOTED -> enter(State.CANDIDATE, "demoted " + peer);
+            // The replica reports that it follows another master.
+            case REPOINTED -> {}
         }
-        return line;
     }
 
-    private static String portOf(SentinelLine line) {
-        return Integer.toString(line.instance().port());
+    private static @Nullable String describeAbort(SentinelLine line) {
+        return line.isAbort()
+                ? "gave up the failover of %s (%s)".formatted(line.masterName(), line.abortReason())
+                : null;
     }
 
     private void follow(String master) {

@@ -11,6 +11,7 @@ import hearsay.simulations.process.ClusterOverview.Row;
 import hearsay.simulations.process.ProcessDirectory;
 import hearsay.simulations.serverlog.LoggedLine;
 import hearsay.simulations.serverlog.SentinelLogParser;
+import hearsay.simulations.testbed.Fact;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,21 +42,40 @@ final class ProcessLogs {
                             directory.logSize(),
                             startMillis);
             readers.add(reader);
-            if (!row.isSentinel()) reader.begin(row.isMaster());
+            if (!row.isSentinel()) {
+                reader.eventLog().note(Integer.toString(port), describeStart(row));
+                reader.begin(row.isMaster());
+            }
             logs.add(
                     row.isSentinel()
-                            ? sentinelEvents(reader, directory.log(), overview.sentinels().size())
+                            ? sentinelEvents(
+                                    Integer.toString(port),
+                                    reader,
+                                    directory.log(),
+                                    overview.sentinels().size())
                             : reader.eventLog());
         }
     }
 
-    private static EventLog sentinelEvents(LogReader reader, Path file, int sentinelCount)
-            throws IOException {
+    /// A run begins only when all replicas are in sync.
+    private static WorldEvent describeStart(Row row) {
+        String master = row.isMaster() ? "" : Integer.toString(row.masterPort());
+        return WorldEvent.of(
+                        WorldEvent.RUNNING,
+                        master.isEmpty() ? "is running" : "is running, in sync with " + master)
+                .with(new Fact.AlreadyRunning(master));
+    }
+
+    private static EventLog sentinelEvents(
+            String name, LogReader reader, Path file, int sentinelCount) throws IOException {
         var parser = new SentinelLogParser(master -> sentinelCount);
         // The Sentinel has logged its ID, its quorum and its epoch before the run.
-        for (String line : Files.readAllLines(file, StandardCharsets.ISO_8859_1))
-            LoggedLine.parse(line).map(LoggedLine::text).ifPresent(parser::parse);
         var events = new EventLog(() -> 0);
+        for (String line : Files.readAllLines(file, StandardCharsets.ISO_8859_1)) {
+            String text = LoggedLine.parse(line).map(LoggedLine::text).orElse("");
+            parser.parse(text);
+            SentinelLogParser.ownIdIn(text).ifPresent(id -> events.names().put(id, name));
+        }
         reader.eventLog()
                 .subscribe(entry -> {
                     // The reader reports every process that is not a replica as a master.
@@ -97,6 +117,7 @@ final class ProcessLogs {
                         .thenComparingInt(ProcessLogs::causalOrder);
         var merged = new EventLog(() -> 0);
         merged.names().putAll(faults.names());
+        for (EventLog log : logs) merged.names().putAll(log.names());
         while (true) {
             queues.removeIf(Deque::isEmpty);
             if (queues.isEmpty()) return merged;

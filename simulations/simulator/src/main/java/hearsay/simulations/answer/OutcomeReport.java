@@ -314,6 +314,8 @@ public final class OutcomeReport {
                 runs.stream().filter(run -> run.failoverMillis().isPresent()).toList();
         var missed = timed.stream().flatMap(run -> run.missedFailover().stream()).toList();
         boolean hasMissed = !missed.isEmpty();
+        // The timeline of a single run has its failover.
+        if (all.size() == 1 && mostFailovers() == 1 && !hasMissed) return;
         boolean wereOrdered =
                 missed.stream().filter(MissedFailover::neededOperator).count() == count;
         String condition = wereOrdered ? "at an operator's order, " : "otherwise, ";

@@ -69,8 +69,7 @@ public final class TimelineMetrics {
 
     /// A replica learns of a network fault only by a timeout, so it may lack writes during any.
     private static Reading timeWithoutReplica(ShardHistory shards, Timeline timeline) {
-        if (timeline.atStart().isEmpty())
-            return Reading.unknown("the event log does not show the links at the start");
+
         Map<Integer, long[]> nanosByShard = new TreeMap<>();
         boolean isOpen = false;
         for (Tenure tenure : shards.tenures()) {

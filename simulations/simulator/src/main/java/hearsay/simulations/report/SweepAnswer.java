@@ -206,11 +206,12 @@ record SweepAnswer(Decision decision, List<MetricId> metrics) {
         return describeCauses().stream().limit(results().approved().isEmpty() ? 1 : 0).toList();
     }
 
-    /// Names a metric without a column whose worst values tell the settings apart.
+    /// Names the metrics without a column whose worst values tell the settings apart.
     private List<String> describeDifferences() {
         List<Decision.Row> rows = decision.rows();
         List<MetricId> shown = new ArrayList<>(unlimitedMetrics(rows));
         decision.limits().forEach(limit -> shown.add(limit.metric()));
+        List<String> differences = new ArrayList<>();
         for (MetricId metric : STATE_METRICS) {
             var sorted =
                     rows.stream()
@@ -226,7 +227,7 @@ record SweepAnswer(Decision decision, List<MetricId> metrics) {
             if (worstValue(metric, worst)
                     > MIN_RATIO * worstValue(metric, best)
                             + (metric.unit() == Unit.COUNT ? 0 : MIN_MILLIS))
-                return List.of(
+                differences.add(
                         "The worst %s is %s with %s, but %s with %s."
                                 .formatted(
                                         metric.unit() == Unit.COUNT
@@ -237,7 +238,7 @@ record SweepAnswer(Decision decision, List<MetricId> metrics) {
                                         formatWorst(metric, worst),
                                         worst.label()));
         }
-        return List.of();
+        return differences;
     }
 
     private static double worstValue(MetricId metric, Decision.Row row) {

@@ -75,12 +75,14 @@ public final class ViolationFormatter {
                 + "\n";
     }
 
+    /// The violation's text and its excerpt have the times of the event log.
     private static String heading(RunResult result, InvariantResult.Violated violated) {
         return String.format(
                 Locale.ROOT,
-                "VIOLATED %s, seed %s, at %.3f s, %s\n",
+                "VIOLATED %s, seed %s, at %.1f s (%.3f s in the event log), %s\n",
                 violated.invariant().name(),
                 result.seed(),
+                (violated.nanos() - result.shards().startNanos()) / 1e9,
                 violated.nanos() / 1_000_000 / 1000.0,
                 violated.subject());
     }

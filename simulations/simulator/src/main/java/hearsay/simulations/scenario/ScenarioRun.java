@@ -503,6 +503,10 @@ public final class ScenarioRun {
                         world.eventLog().names(),
                         this::meets);
         world.eventLog().subscribe(runner::onLogEntry);
+        scenario.expectations().steps().stream()
+                .flatMap(Step::flatten)
+                .flatMap(step -> step.pattern().stream())
+                .forEach(pattern -> world.eventLog().keep(pattern.name()));
         world.wiretap().subscribe(runner::onOccurrence);
         runner.begin();
         return runner;

@@ -77,7 +77,6 @@ class OutcomeReportTest {
     void single_run_reports_outage_failover_and_losses() {
         assertThat(describe(List.of(run(7, 8.7, 0))))
                 .containsExactly(
-                        "A replica takes over after 8.5 s.",
                         "Clients cannot write to the shard of slot 0 for 8.7 s.",
                         "Nothing that was acknowledged was lost.");
     }
@@ -273,7 +272,7 @@ class OutcomeReportTest {
                                 world { masters = 1, sentinels.count = 3, redis-conf.enable-debug-command = yes }
                                 faults = [{ at = 1s, send = master, command = DEBUG SLEEP 10 }]
                                 """))
-                .contains("A command blocked master 7000", "A replica takes over after");
+                .contains("A command blocked master 7000");
     }
 
     @Test

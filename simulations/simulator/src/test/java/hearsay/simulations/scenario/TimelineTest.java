@@ -4,6 +4,8 @@ import static hearsay.simulations.scenario.ScenarioFixture.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.eventlog.EventLogFormatter;
+import hearsay.simulations.eventlog.Excerpt;
 import hearsay.simulations.report.AnswerText;
 import hearsay.simulations.timeline.Line;
 import hearsay.simulations.timeline.TimelineText;
@@ -213,5 +215,41 @@ class TimelineTest {
         assertThat(result.timeline().lines())
                 .map(Line::sentence)
                 .noneMatch(line -> line.startsWith("7000-7001"));
+    }
+
+    @Test
+    void steps_wait_for_slots_and_stalls() {
+        String scenario =
+                """
+                world { masters = 3, replicas = 0, redis-conf.enable-debug-command = yes }
+                steps = [
+                  { send = 7001, command = "CLUSTER SETSLOT 3300 IMPORTING id-of:7000" }
+                  { expect = takes-slot, node = 7001, with { slots = 3300, source = 7000 } }
+                  { send = 7000, command = "CLUSTER SETSLOT 3300 MIGRATING id-of:7001" }
+                  { expect = gives-slot, node = 7000, with { target = 7001 } }
+                  { send = 7001, command = "CLUSTER SETSLOT 3300 NODE id-of:7001" }
+                  { expect = assigns-slot, node = 7001, with { owner = 7001 } }
+                  { expect = sees-owner, node = 7002, with { slots = 3300, owner = %s } }
+                  { send = 7000, command = "CLUSTER SETSLOT 3300 STABLE" }
+                  { expect = closes-slot, node = 7000 }
+                  { send = 7002, command = "DEBUG SLEEP 1", client = sleeper, pending = yes }
+                  { expect = stalls, node = 7002, with { cause = command } }
+                  { expect = reply, client = sleeper, within = 3s }
+                ]
+                """;
+        assertThat(screenOf(scenario.formatted(7001))).startsWith("PASSED");
+        assertThat(screenOf(scenario.formatted(7000))).startsWith("STEP FAILED");
+    }
+
+    @Test
+    void event_log_has_the_opinions_of_sentinels_and_names_their_leader() {
+        var log =
+                ScenarioFixture.run(
+                                "world.sentinels.count = 3, lasts = 9s, faults = [{ at = 1s, crash = 7000 }]")
+                        .eventLog();
+        assertThat(
+                        new EventLogFormatter(log.names())
+                                .of(log.entries(), entry -> !Excerpt.isNoise(entry)))
+                .containsSubsequence("finds 7000 down", "(SDOWN)", "(ODOWN)", "votes for 263");
     }
 }
