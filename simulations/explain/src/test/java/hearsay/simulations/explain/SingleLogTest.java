@@ -208,7 +208,11 @@ class SingleLogTest {
         String id = "a".repeat(40);
         var answer =
                 explain(
-                        at("1:M", 0, "Marking node " + id + " as failing (quorum reached).", "Cluster state changed: fail")
+                        at(
+                                        "1:M",
+                                        0,
+                                        "Marking node " + id + " as failing (quorum reached).",
+                                        "Cluster state changed: fail")
                                 + at(
                                         "1:M",
                                         30,

@@ -104,20 +104,21 @@ final class OperatorActions {
                 Objects.requireNonNull(ConfigTokenizer.split(line.strip())).stream()
                         .map(word -> word.getBytes(StandardCharsets.UTF_8))
                         .toList();
+        long sentNanos = steps.nanos();
         session.send(
                 port,
                 words,
                 reply -> {
-                    log(port, line, Operator.Outcome.of(line, reply));
+                    log(port, line, Operator.Outcome.of(line, reply), steps.nanos() - sentNanos);
                     onReply.accept(Optional.of(reply));
                 },
                 reason -> {
-                    log(port, line, Operator.Outcome.NO_REPLY);
+                    log(port, line, Operator.Outcome.NO_REPLY, steps.nanos() - sentNanos);
                     onReply.accept(Optional.empty());
                 });
     }
 
-    private void log(int port, String line, Operator.Outcome outcome) {
+    private void log(int port, String line, Operator.Outcome outcome, long nanos) {
         String command = CommandRedactor.ofLine(line);
         String text = replyText(line, outcome);
         var event =
@@ -128,7 +129,9 @@ final class OperatorActions {
                     event.withDetail(
                             FaultEvent.REPLY,
                             new FaultEvent.Exchange(
-                                    command, text.equals(outcome.text()) ? outcome.reply() : text));
+                                    command,
+                                    text.equals(outcome.text()) ? outcome.reply() : text,
+                                    nanos));
         testbed.log(event);
     }
 
@@ -176,11 +179,12 @@ final class OperatorActions {
             Steps steps,
             Consumer<Operator.Outcome> then) {
         steps.require(isResponsive(port), "Node %s is down or paused.".formatted(port));
+        long sentNanos = steps.nanos();
         Consumer<Operator.Outcome> onOutcome =
                 outcome -> {
                     if (outcome.equals(Operator.Outcome.NO_REPLY)
                             && SHUTDOWN.matcher(command).lookingAt()) return;
-                    log(port, command, outcome);
+                    log(port, command, outcome, steps.nanos() - sentNanos);
                     then.accept(outcome);
                 };
         if (takes.isPresent()) operator.sendSlowLine(port, command, takes.get(), onOutcome);

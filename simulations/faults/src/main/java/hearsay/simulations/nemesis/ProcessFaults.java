@@ -63,7 +63,7 @@ final class ProcessFaults {
         steps.require(
                 !processes.isPaused(port),
                 "Node %s is paused and cannot handle SIGTERM. Heal it first.".formatted(port));
-        log(port, FaultEvent.Type.FAULT, "is sent SIGTERM");
+        log(port, FaultEvent.Type.FAULT, "got SIGTERM");
         long startCount = processes.startCount(port);
         processes.terminate(port);
         steps.await(live -> {
@@ -90,7 +90,7 @@ final class ProcessFaults {
         crash(port);
         if (!spec.withDisk()) {
             testbed.log(
-                    FaultEvent.of(port, FaultEvent.Type.FAULT, "the disk is lost")
+                    FaultEvent.of(port, FaultEvent.Type.FAULT, "lost its disk")
                             .with(Fact.Kind.FILES_LOST));
             processes.replaceDisk(port);
         }

@@ -18,7 +18,9 @@ public record FaultEvent(
     public static final String REPLY = "reply";
 
     /// A command and its whole reply, both without secrets.
-    public record Exchange(String command, String reply) {
+    ///
+    /// @param nanos the time until the reply came
+    public record Exchange(String command, String reply, long nanos) {
         @Override
         public String toString() {
             return reply;

@@ -10,6 +10,7 @@ import java.util.Optional;
 final class NodeEventLog implements Log {
 
     private static final char REPLICA = 'S';
+    private static final char SENTINEL = 'X';
     private static final char STARTING = 'C';
 
     private final EventLog eventLog;
@@ -54,6 +55,11 @@ final class NodeEventLog implements Log {
         Fact fact = role == STARTING ? Fact.Kind.INITIAL_ROLE : Fact.Kind.NONE;
         role = newRole;
         if (newRole == STARTING) return;
+        if (newRole == SENTINEL) {
+            eventLog.note(
+                    node, WorldEvent.of(WorldEvent.RUNNING, "starts as a Sentinel").with(fact));
+            return;
+        }
         eventLog.note(
                 node,
                 newRole == REPLICA

@@ -17,7 +17,7 @@ public record WorldEvent(String type, String text, List<Detail> details, Fact fa
     public static final String START = "start";
     public static final String RESTART = "restart";
 
-    /// A real process was started before the event log began.
+    /// A Sentinel runs, or a real process was started before the event log began.
     public static final String RUNNING = "running";
 
     /// A process exited by itself, because it could not continue or was told to stop.

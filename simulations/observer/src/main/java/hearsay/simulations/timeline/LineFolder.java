@@ -3,7 +3,10 @@ package hearsay.simulations.timeline;
 import hearsay.simulations.text.Durations;
 import hearsay.simulations.timeline.State.Display;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +38,32 @@ final class LineFolder {
 
     private final Timeline timeline;
 
+    /// The changes that a reader would miss most: a node's new role, a long trouble of a master,
+    /// and a trouble that does not end.
+    private final Set<Change> notable =
+            Collections.newSetFromMap(new IdentityHashMap<>()); // never iterated
+
     private LineFolder(Timeline timeline) {
         this.timeline = timeline;
+        Map<String, String> masters = new HashMap<>(); // never iterated; "" for a master
+        Set<String> restarted = new HashSet<>(); // never iterated
+        for (Change change : timeline.changes()) {
+            long nanos = change.untilNanos() - change.nanos();
+            if (change.state() == State.DOWN) restarted.add(change.subject());
+            if (change.state().aspect == State.Aspect.ROLE) {
+                if (change.state() == State.INITIAL_MASTER && nanos < SECOND_NANOS) continue;
+                String master = change.state() == State.REPLICA ? change.peer() : "";
+                String former = masters.put(change.subject(), master);
+                // A node that returns after a failover is expected to follow the new master.
+                if (!restarted.remove(change.subject()) && former != null && !former.equals(master))
+                    notable.add(change);
+            } else if (change.state().display == Display.TIMED
+                    && change.state().aspect != State.Aspect.NONE) {
+                boolean isOfMaster = "".equals(masters.get(change.subject()));
+                if (change.untilNanos() == Change.OPEN || (isOfMaster && nanos > ALIKE_NANOS))
+                    notable.add(change);
+            }
+        }
     }
 
     static List<Line> fold(Timeline timeline) {
@@ -85,6 +112,8 @@ final class LineFolder {
                             unused -> new ArrayList<>())
                     .add(clause);
         for (List<Clause> same : byKey.values()) {
+            // The state in which a loop ends has its own line.
+            if (same.getLast().first.untilNanos() == Change.OPEN) same.removeLast();
             if (same.size() < MIN_LOOP_COUNT) continue;
             Clause first = same.getFirst();
             first.repetitions = same.size();
@@ -121,7 +150,8 @@ final class LineFolder {
                 earlier.isEmpty() ? texts.getLast() : earlier + " and " + texts.getLast(),
                 first.first.reply().lines().toList(),
                 clauses.stream().mapToInt(clause -> clause.changeCount).sum(),
-                clauses.stream().mapToInt(Clause::weight).max().orElseThrow());
+                clauses.stream().mapToInt(Clause::weight).max().orElseThrow(),
+                clauses.stream().anyMatch(clause -> clause.isNotable));
     }
 
     /// Changes that are told by one predicate.
@@ -135,9 +165,11 @@ final class LineFolder {
         long shortestNanos;
         long longestNanos;
         boolean isOpen;
+        boolean isNotable;
 
         Clause(Change change) {
             first = change;
+            isNotable = notable.contains(change);
             subjects.add(change.subject());
             peers.add(change.peer());
             lastNanos = change.nanos();
@@ -176,7 +208,10 @@ final class LineFolder {
         }
 
         int weight() {
-            return isMomentary() ? 0 : first.state().weight.ordinal() + 1;
+            if (isMomentary()) return 0;
+            boolean isStuck = first.state() == State.SETBACK && repetitions > 1;
+            State.Weight weight = isStuck ? State.Weight.MAJOR : first.state().weight;
+            return (isNotable ? State.Weight.KEY : weight).ordinal() + 1;
         }
 
         boolean isAlike(Clause later) {
@@ -202,6 +237,7 @@ final class LineFolder {
             shortestNanos = Math.min(shortestNanos, later.shortestNanos);
             longestNanos = Math.max(longestNanos, later.longestNanos);
             isOpen |= later.isOpen;
+            isNotable |= later.isNotable;
         }
 
         boolean continues(List<Clause> line) {
@@ -225,7 +261,13 @@ final class LineFolder {
                     first.peer().isEmpty()
                             ? first.text()
                             : first.text().replace(Change.PEER, NodeList.of(peers));
-            if (isTimed()) text += describeDuration();
+            if (first.state() == State.INITIAL_MASTER && isMomentary())
+                text = "ran as a master for its first " + Durations.formatNanos(longestNanos);
+            // The text may be cut, and the time matters more than a quoted error.
+            int remark = text.indexOf(" (");
+            if (isTimed() && first.state() == State.LINK_DOWN && remark > 0)
+                text = text.substring(0, remark) + describeDuration() + text.substring(remark);
+            else if (isTimed()) text += describeDuration();
             if (repetitions == 1) return text;
             return "%s (%s times until %s)"
                     .formatted(

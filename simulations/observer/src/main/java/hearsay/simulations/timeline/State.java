@@ -6,15 +6,15 @@ import java.util.Locale;
 public enum State {
     // spotless:off
     UP(              Aspect.PROCESS, Display.PLAIN, Weight.MAJOR),
-    DOWN(            Aspect.PROCESS, Display.PLAIN, Weight.MAJOR),
-    PAUSED(          Aspect.PAUSE,   Display.TIMED, Weight.MAJOR),
+    DOWN(            Aspect.PROCESS, Display.PLAIN, Weight.KEY),
+    PAUSED(          Aspect.PAUSE,   Display.TIMED, Weight.KEY),
     STALLED(         Aspect.PAUSE,   Display.TIMED, Weight.NORMAL),
     RESUMED(         Aspect.PAUSE,   Display.END,   Weight.MINOR),
     LOADING(         Aspect.DATA,    Display.TIMED, Weight.NORMAL),
     LOADED(          Aspect.DATA,    Display.END,   Weight.MINOR),
     /// The process has started as a master, as a replica does too for a moment.
     INITIAL_MASTER(  Aspect.ROLE,    Display.PLAIN, Weight.NORMAL),
-    MASTER(          Aspect.ROLE,    Display.PLAIN, Weight.MAJOR),
+    MASTER(          Aspect.ROLE,    Display.PLAIN, Weight.KEY),
     REPLICA(         Aspect.ROLE,    Display.PLAIN, Weight.NORMAL),
     LINK_DOWN(       Aspect.LINK,    Display.TIMED, Weight.NORMAL),
     WAITING(         Aspect.LINK,    Display.TIMED, Weight.MINOR),
@@ -39,10 +39,10 @@ public enum State {
     /// Kubernetes or a managed service acts.
     PLATFORM(        Aspect.NONE,    Display.PLAIN, Weight.MINOR),
     /// A fault or an operator acts once.
-    ACTION(          Aspect.NONE,    Display.PLAIN, Weight.MAJOR),
+    ACTION(          Aspect.NONE,    Display.PLAIN, Weight.KEY),
     SLOT_OPEN(       Aspect.SLOT,    Display.TIMED, Weight.MAJOR),
     SLOT_CLOSED(     Aspect.SLOT,    Display.END,   Weight.MINOR),
-    FAULT(           Aspect.FAULT,   Display.TIMED, Weight.MAJOR),
+    FAULT(           Aspect.FAULT,   Display.TIMED, Weight.KEY),
     HEALED(          Aspect.FAULT,   Display.END,   Weight.MINOR),
     FAILING(         Aspect.NONE,    Display.TIMED, Weight.MAJOR);
     // spotless:on
@@ -76,7 +76,9 @@ public enum State {
     enum Weight {
         MINOR,
         NORMAL,
-        MAJOR
+        MAJOR,
+        /// The story cannot be told without it.
+        KEY
     }
 
     public final Aspect aspect;

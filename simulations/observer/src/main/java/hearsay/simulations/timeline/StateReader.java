@@ -20,8 +20,10 @@ import hearsay.simulations.serverlog.SentinelLine;
 import hearsay.simulations.serverlog.ServerEvent;
 import hearsay.simulations.testbed.Fact;
 import hearsay.simulations.testbed.FaultEvent;
+import hearsay.simulations.text.Durations;
 import hearsay.simulations.text.SlotText;
 import hearsay.simulations.timeline.State.Aspect;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +41,9 @@ final class StateReader {
     private static final Pattern SET_SLOT =
             Pattern.compile("(?i)\\s*CLUSTER\\s+SETSLOT\\s+(\\d+)\\s+(\\w+)\\s*(\\S*)");
 
+    /// The line of a slower command stands at the time at which it was sent.
+    private static final long SLOW_REPLY_NANOS = 1_000_000_000;
+
     private final States states = new States();
     private final NodeNames names;
 
@@ -52,6 +57,7 @@ final class StateReader {
     /// The count of each error that a replica has logged since its link went down.
     private final Map<String, Map<String, Integer>> linkErrors = new HashMap<>(); // never iterated
 
+    private final Map<String, List<String>> openedSlots = new HashMap<>(); // never iterated
     private boolean isCluster;
     private long nanos;
     private String subject = "";
@@ -104,7 +110,7 @@ final class StateReader {
             case WorldEvent.PAUSE ->
                     PlatformEvents.detail(entry, PlatformEvents.CAUSE, PlatformEvents.Cause.class)
                             .ifPresentOrElse(
-                                    cause -> enter(State.STALLED, "stalled in a " + cause),
+                                    cause -> enter(State.STALLED, "stalled (" + cause + ")"),
                                     () -> enter(State.PAUSED, "paused"));
             case WorldEvent.RESUME -> enter(State.RESUMED, "continued");
             case PlatformEvents.LOADING -> enter(State.LOADING, "loaded data");
@@ -176,12 +182,18 @@ final class StateReader {
     }
 
     private void onReply(FaultEvent.Exchange exchange) {
-        String text = "answered " + names.replaceIds(exchange.command()) + ":";
+        boolean isSlow = exchange.nanos() >= SLOW_REPLY_NANOS;
+        long sentNanos = isSlow ? nanos - exchange.nanos() : nanos;
+        String text =
+                "answered "
+                        + names.replaceIds(exchange.command())
+                        + (isSlow ? " after " + Durations.formatNanos(exchange.nanos()) : "")
+                        + ":";
         boolean isShort = exchange.reply().lines().count() <= 1;
         states.add(
                 new Change(
-                        nanos,
-                        nanos,
+                        sentNanos,
+                        sentNanos,
                         subject,
                         State.ACTION,
                         "",
@@ -199,8 +211,10 @@ final class StateReader {
         String slot = "slot " + number + " on " + subject;
         for (String direction : List.of("importing", "migrating")) {
             String open = slot + " " + direction;
-            if (order.equals(direction)) enterSlot(State.SLOT_OPEN, open, open);
-            else if (order.equals("stable")
+            if (order.equals(direction)) {
+                enterSlot(State.SLOT_OPEN, open, open);
+                openedSlots.computeIfAbsent(subject, unused -> new ArrayList<>()).add(open);
+            } else if (order.equals("stable")
                     || (order.equals("node")
                             && owner.equals(subject) == direction.equals("importing")))
                 enterSlot(State.SLOT_CLOSED, open, slot + " closed");
@@ -364,6 +378,10 @@ final class StateReader {
     private void follow(String master) {
         if (master().equals(master)) return;
         enter(State.REPLICA, master, "followed " + PEER);
+        // A master that becomes a replica forgets its open slots.
+        for (String open : openedSlots.getOrDefault(subject, List.of()))
+            enterSlot(State.SLOT_CLOSED, open, "end of " + open);
+        openedSlots.remove(subject);
         loseLink();
     }
 

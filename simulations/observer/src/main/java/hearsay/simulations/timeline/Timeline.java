@@ -15,7 +15,7 @@ public record Timeline(List<Change> changes, long startNanos, long endNanos) {
 
     public static Timeline of(
             List<EventLogEntry> entries, NodeNames names, long startNanos, long endNanos) {
-        return new Timeline(StateReader.read(entries, names), startNanos, endNanos);
+        return new Timeline(List.of(), startNanos, endNanos).plus(StateReader.read(entries, names));
     }
 
     /// Adds changes that the event log does not show.

@@ -1,10 +1,14 @@
 package hearsay.simulations.timeline;
 
 import hearsay.simulations.text.Durations;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /// The lines of a timeline, of which some may have been left out.
 ///
@@ -21,25 +25,43 @@ public record TimelineText(List<Line> lines, int omittedCount, long startNanos) 
         return new TimelineText(timeline.lines(), 0, timeline.startNanos());
     }
 
-    /// Keeps the lines that matter most, and of those the earlier ones.
+    /// Keeps the lines that matter most, and of those the ones nearest to the start and the end.
     ///
     /// @param maxRows the rows on the screen, including one that counts the rest
     /// @param rowsOf returns the rows that a line of text takes
     public TimelineText shortened(int maxRows, ToIntFunction<String> rowsOf) {
-        List<Line> kept = new ArrayList<>();
+        Map<Line, Line> kept = new IdentityHashMap<>(); // never iterated
         int omitted = omittedCount;
         int room = maxRows - 1;
-        for (Line line :
-                lines.stream().sorted(Comparator.comparingInt(Line::weight).reversed()).toList()) {
+        for (Line line : byPriority()) {
             Line brief = withShortReply(line);
             int rows = format(brief).stream().mapToInt(rowsOf).sum();
             if (line.weight() > 0 && rows <= room) {
-                kept.add(brief);
+                kept.put(line, brief);
                 room -= rows;
             } else omitted += line.changeCount();
         }
-        kept.sort(Comparator.comparingLong(Line::nanos));
-        return new TimelineText(kept, omitted, startNanos);
+        return new TimelineText(
+                lines.stream().flatMap(line -> Stream.ofNullable(kept.get(line))).toList(),
+                omitted,
+                startNanos);
+    }
+
+    private List<Line> byPriority() {
+        List<Line> ordered = new ArrayList<>();
+        for (int weight :
+                lines.stream()
+                        .map(Line::weight)
+                        .distinct()
+                        .sorted(Comparator.reverseOrder())
+                        .toList()) {
+            var equal =
+                    new ArrayDeque<>(
+                            lines.stream().filter(line -> line.weight() == weight).toList());
+            for (boolean isFirst = true; !equal.isEmpty(); isFirst = !isFirst)
+                ordered.add(isFirst ? equal.removeFirst() : equal.removeLast());
+        }
+        return ordered;
     }
 
     private static Line withShortReply(Line line) {
@@ -54,11 +76,18 @@ public record TimelineText(List<Line> lines, int omittedCount, long startNanos) 
                 cut(line.text()),
                 reply,
                 line.changeCount(),
-                line.weight());
+                line.weight(),
+                line.isNotable());
     }
 
     private static String cut(String text) {
         return text.length() <= MAX_LINE_LENGTH ? text : text.substring(0, MAX_LINE_LENGTH) + "…";
+    }
+
+    /// Returns the number of lines without which the story cannot be told.
+    public int keyLineCount() {
+        return (int)
+                lines.stream().filter(line -> line.weight() > State.Weight.KEY.ordinal()).count();
     }
 
     public boolean isEmpty() {

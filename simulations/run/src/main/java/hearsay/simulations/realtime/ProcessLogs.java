@@ -78,8 +78,6 @@ final class ProcessLogs {
         }
         reader.eventLog()
                 .subscribe(entry -> {
-                    // The reader reports every process that is not a replica as a master.
-                    if (entry.is(WorldEvent.BECOMES_MASTER)) return;
                     events.add(entry);
                     parser.parse(entry.text())
                             .map(SentinelMilestoneEvent::new)

@@ -41,6 +41,9 @@ public record Course(String headline, String kind, TimelineText timeline) {
                             nanos > 0 ? " after " + Durations.formatNanos(nanos) : "");
         }
 
+        for (Line line : text.lines())
+            if (line.isNotable() && !line.subjects().isEmpty())
+                return line.sentence().replaceFirst(" \\(.{20,}", "") + ".";
         List<Change> syncs =
                 changes.stream()
                         .filter(each ->

@@ -102,8 +102,8 @@ public record Outage(
 
     private static String describe(LossCause cause) {
         return switch (cause) {
-            case DOWN, PAUSED, CUT_OFF, IMPAIRED, UNREACHABLE, STALLED, UNKNOWN ->
-                    "is " + cause.label();
+            case UNREACHABLE -> "is not reached by the clients";
+            case DOWN, PAUSED, CUT_OFF, IMPAIRED, STALLED, UNKNOWN -> "is " + cause.label();
             case ORDERED -> "is handing over";
             case WRITES_PAUSED -> "holds them back";
             case CLUSTER_DOWN -> "has cluster_state:fail";

@@ -46,6 +46,7 @@ record SweepAnswer(Decision decision, List<MetricId> metrics) {
 
     private static final List<MetricId> STATE_METRICS =
             List.of(
+                    MetricId.FAILOVERS,
                     MetricId.MISSED_MESSAGES,
                     MetricId.TIME_WITHOUT_REPLICA,
                     MetricId.FULL_SYNCS,

@@ -155,7 +155,7 @@ final class Pod implements Host.Supervisor {
                     services.hooks.preStop(
                             host, plan.preStop(), () -> post(new Kubelet.Event.PreStopFinished()));
             case Kubelet.Effect.SendSigterm() -> {
-                host.logEvent(WorldEvent.of(WorldEvent.FAULT, "is sent SIGTERM"));
+                host.logEvent(WorldEvent.of(WorldEvent.FAULT, "got SIGTERM"));
                 host.terminate();
             }
             case Kubelet.Effect.SendSigkill(Duration after) -> kill(after);

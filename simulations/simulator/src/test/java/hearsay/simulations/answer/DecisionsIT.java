@@ -117,7 +117,7 @@ class DecisionsIT {
         Set<String> away = new TreeSet<>();
         int stopCount = 0;
         for (EventLogEntry entry : run.eventLog().entries()) {
-            if (entry.text().equals("is sent SIGTERM")) {
+            if (entry.text().equals("got SIGTERM")) {
                 assertThat(away).isEmpty();
                 away.add(entry.source());
                 stopCount++;

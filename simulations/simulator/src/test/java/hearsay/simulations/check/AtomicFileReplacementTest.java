@@ -21,9 +21,7 @@ class AtomicFileReplacementTest {
         var check = new AtomicFileReplacement();
 
         check.onLogEntry(
-                entry(
-                        WorldEvent.of(WorldEvent.FAULT, "the disk is lost")
-                                .with(Fact.Kind.FILES_LOST)));
+                entry(WorldEvent.of(WorldEvent.FAULT, "lost its disk").with(Fact.Kind.FILES_LOST)));
         check.onLogEntry(
                 entry(
                         new LogLine(

@@ -252,4 +252,59 @@ class TimelineTest {
                                 .of(log.entries(), entry -> !Excerpt.isNoise(entry)))
                 .containsSubsequence("finds 7000 down", "(SDOWN)", "(ODOWN)", "votes for 263");
     }
+
+    @Test
+    void loop_does_not_hide_the_state_in_which_it_ends() {
+        assertThat(
+                        screenOf(
+                                """
+                                world { standalone = yes, redis-conf.appendonly = yes }, lasts = 30s
+                                faults = [{ at = 1s, crash = 7000, for = 2s }, { at = 6s, crash = 7000, for = 2s },
+                                  { at = 11s, crash = 7000, for = 2s }, { at = 16s, crash = 7000 }]
+                                """))
+                .containsSubsequence(
+                        "7000 crashed (3 times",
+                        "16.0 s  7000 crashed\n",
+                        "had no link to 7000 until the end");
+    }
+
+    @Test
+    void headline_names_a_master_that_became_a_replica() {
+        assertThat(
+                        screenOf(
+                                """
+                                world { masters = 3, replicas = 0, nodes.7002.slots = 0-9 }, lasts = 12s
+                                faults = [{ at = 1s, reshard = 7001, slots = 0-9 }]
+                                """))
+                .startsWith("7002 followed 7001");
+    }
+
+    @Test
+    void restarted_sentinel_is_no_master() {
+        assertThat(
+                        screenOf(
+                                "world.sentinels.count = 3, lasts = 6s, faults = [{ at = 1s, restart = 26379 }]"))
+                .doesNotContain("as a master");
+    }
+
+    @Test
+    void slot_closes_when_its_master_becomes_a_replica() {
+        var result =
+                ScenarioFixture.run(
+                        """
+                        faults = [{ at = 1s, send = 7000, command = "CLUSTER SETSLOT 1 MIGRATING id-of:7001" }
+                          { at = 3s, failover = 7003 }]
+                        lasts = 9s, world.version = redis-7.2.11
+                        """);
+        assertThat(metric(MetricId.TIME_WITH_OPEN_SLOT, result)).isBetween(1900.0, 2500.0);
+    }
+
+    @Test
+    void slow_command_stands_where_it_was_sent() {
+        assertThat(
+                        screenOf(
+                                SINGLE.replace("2s", "9s")
+                                        + "faults = [{ at = 1s, send = 7000, command = FLUSHALL, takes = 5s }]"))
+                .contains("1.0 s  7000 answered FLUSHALL after 5.0 s: OK");
+    }
 }

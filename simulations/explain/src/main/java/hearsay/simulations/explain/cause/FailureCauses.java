@@ -106,7 +106,10 @@ final class FailureCauses {
         boolean isSentinel =
                 failure.isUnderSentinels()
                         || timeline.logs().stream().anyMatch(NodeLog::isSentinel);
-        String timeout = isSentinel ? "down-after-milliseconds" : "cluster-node-timeout";
+        boolean isStandalone =
+                timeline.all(Signal.MODE).anyMatch(line -> line.value(0).equals("standalone"));
+        String timeout =
+                isSentinel ? "down-after-milliseconds" : isStandalone ? "" : "cluster-node-timeout";
         return switch (cause) {
             case CRASH, STALL, UNREACHABLE -> finding.with(timeout);
             default -> finding;

@@ -220,7 +220,7 @@ public enum Signal {
     }
 
     /// Returns whether a server repeats the line for as long as a condition lasts.
-    boolean isRepeated() {
+    public boolean isRepeated() {
         return switch (this) {
             case DATA_DELETED,
                     FORK_FAILED,

@@ -61,11 +61,18 @@ final class LogTimeline {
                         incident.toMillis() + MARGIN_MILLIS,
                         timeline);
         Map<Key, Integer> counts = new LinkedHashMap<>();
-        for (Event event : events) counts.merge(Key.of(event), event.count(), Integer::sum);
+        Map<Key, Event> lasts = new LinkedHashMap<>();
+        for (Event event : events) {
+            counts.merge(Key.of(event), event.count(), Integer::sum);
+            lasts.put(Key.of(event), event);
+        }
         for (Event event : events) {
             Key key = Key.of(event);
             Integer index = indexes.get(key);
+            // The last of several steps tells how things stand.
+            boolean isLast = !event.signal().isRepeated() && event.equals(lasts.get(key));
             if (index != null
+                    && !isLast
                     && counts.getOrDefault(key, 0) >= MIN_REPEATS
                     && event.millis() - entries.get(index).lastMillis <= REPEAT_MILLIS) {
                 Entry earlier = entries.get(index);
@@ -96,7 +103,8 @@ final class LogTimeline {
                 .toList();
     }
 
-    /// Prefers the first line of each kind, and then the lines that report more than progress.
+    /// Prefers the first line of each kind, then the lines that report more than progress, and then
+    /// those nearest to the start and the end.
     static List<Entry> shorten(List<Entry> entries, int maxCount) {
         Set<Object> seen = new HashSet<>(); // never iterated
         int[] ranks = new int[entries.size()];
@@ -107,7 +115,9 @@ final class LogTimeline {
         }
         return IntStream.range(0, ranks.length)
                 .boxed()
-                .sorted(Comparator.comparingInt(i -> ranks[i]))
+                .sorted(
+                        Comparator.<Integer>comparingInt(i -> ranks[i])
+                                .thenComparingInt(i -> Math.min(i, ranks.length - i)))
                 .limit(maxCount)
                 .sorted()
                 .map(entries::get)
