@@ -145,14 +145,18 @@ public final class FaultControl {
     static byte[] execute(ClientFaults faults, Collection<Integer> proxyPorts, Arguments request) {
         var args = IntStream.range(1, request.count()).mapToObj(request::text).toList();
         try {
-            var words = execute(faults, proxyPorts, new Reader(args)).words;
-            return ReplyFrame.array(words.stream().map(ReplyFrame::bulk).toList()).bytes();
+            return encode(execute(faults, proxyPorts, new Reader(args)).words);
         } catch (NoSuchElementException missing) {
             return ReplyFrame.line("-ERR wrong number of arguments for 'hearsay' command").bytes();
         } catch (IllegalArgumentException | IllegalStateException invalid) {
             var message = String.valueOf(invalid.getMessage()).replaceAll("[\r\n]", " ");
             return ReplyFrame.line("-ERR " + message).bytes();
         }
+    }
+
+    /// Encodes a successful reply.
+    public static byte[] encode(List<String> words) {
+        return ReplyFrame.array(words.stream().map(ReplyFrame::bulk).toList()).bytes();
     }
 
     private static Writer execute(ClientFaults faults, Collection<Integer> proxyPorts, Reader in) {

@@ -9,6 +9,7 @@ import hearsay.node.link.LinkListener;
 import hearsay.node.link.Links;
 import hearsay.node.net.EventLoops;
 import hearsay.node.net.LoopTimers;
+import hearsay.node.resp.Arguments;
 import hearsay.node.server.Server;
 import java.util.random.RandomGenerator;
 
@@ -29,14 +30,32 @@ public final class ClientFaultSupport {
 
     /// Returns the listener to use for clients. Call on the server's thread.
     public static LinkListener inbound(Server server, LinkListener clients, String loopName) {
+        return inbound(server, clients, loopName, new BusTap());
+    }
+
+    static LinkListener inbound(Server server, LinkListener clients, String loopName, BusTap tap) {
         if (!IS_ENABLED) return clients;
         var faults =
                 new ClientFaults(RandomGenerator.of("L64X128MixRandom"), System::currentTimeMillis);
         ((Dispatcher) server.runner())
                 .setHiddenCommand(
-                        FaultControl.COMMAND, request -> FaultControl.execute(faults, request));
+                        FaultControl.COMMAND,
+                        request ->
+                                isForTap(request)
+                                        ? listMessages(tap, request)
+                                        : FaultControl.execute(faults, request));
         var timers = new LoopTimers(EventLoops.getOrCreate(loopName).next());
         return ClientFaultInterceptor.forNode(
                 faults, server.settings().mainPort(), server, clients, timers, link -> false);
+    }
+
+    private static boolean isForTap(Arguments request) {
+        return request.count() == 3
+                && request.equalsIgnoreCase(1, BusTap.SUBCOMMAND)
+                && request.text(2).matches("\\d{1,18}");
+    }
+
+    private static byte[] listMessages(BusTap tap, Arguments request) {
+        return FaultControl.encode(tap.after(Long.parseLong(request.text(2))));
     }
 }

@@ -66,6 +66,7 @@ public final class HostedNode implements NodeActor.Owner {
     private final FileDisk nodesConfDisk = new FileDisk();
 
     private final Partition partition = new Partition();
+    private final BusTap busTap = new BusTap();
     private final CompletableFuture<LinkListener> ready = new CompletableFuture<>();
     private final CompletableFuture<Void> loaded = new CompletableFuture<>();
 
@@ -242,7 +243,7 @@ public final class HostedNode implements NodeActor.Owner {
             return new NodeActor.ClusterDependencies(
                     address.withIp("").withBusPort(busPort),
                     nodesConf,
-                    listener -> withPartitioning(listener, this::startBus),
+                    listener -> withPartitioning(busTap.around(listener), this::startBus),
                     file,
                     ConfigWriter.of(file));
         }
@@ -253,7 +254,8 @@ public final class HostedNode implements NodeActor.Owner {
                 nodesConf,
                 listener ->
                         withPartitioning(
-                                listener, delegate -> jvm.startBus(port, random, delegate)),
+                                busTap.around(listener),
+                                delegate -> jvm.startBus(port, random, delegate)),
                 file,
                 ConfigWriter.of(file));
     }
@@ -307,7 +309,7 @@ public final class HostedNode implements NodeActor.Owner {
     @Override
     public void onReady(LinkListener clients) {
         var server = Objects.requireNonNull(components).server();
-        ready.complete(ClientFaultSupport.inbound(server, clients, name));
+        ready.complete(ClientFaultSupport.inbound(server, clients, name, busTap));
     }
 
     @Override

@@ -31,7 +31,7 @@ final class ClientMetrics {
 
     /// The availability seen by one shard's clients.
     private static final class ShardMetrics {
-        final String name;
+        String name;
         int[] completed = new int[64];
         int[] stalled = new int[64];
         final List<long[]> outages = new ArrayList<>();
@@ -67,6 +67,12 @@ final class ClientMetrics {
     synchronized int addShard(String name) {
         shards.add(new ShardMetrics(name));
         return shards.size() - 1;
+    }
+
+    /// @param name the slots that the shard has now; "" if it has none left
+    synchronized void rename(int shard, String name) {
+        shards.get(shard).name = name;
+        if (name.isEmpty()) shards.get(shard).failingSinceNanos = -1;
     }
 
     private int bucketOf(long time) {

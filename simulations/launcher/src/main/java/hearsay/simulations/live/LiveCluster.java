@@ -163,9 +163,11 @@ final class LiveCluster {
         return logs.unreadableLogs();
     }
 
-    /// Returns the updates that `data` has not sent yet, as one line.
-    synchronized JsonObject nextUpdate(LiveData data) {
-        return data.nextUpdate(beliefs, eventLog, elapsedNanos());
+    /// Returns the updates that `data` has not sent yet, as one line. Returns the updates that
+    /// `data` has not sent yet, as one line.
+    synchronized JsonObject nextUpdate(LiveData data, LiveTraffic traffic) {
+        return data.nextUpdate(
+                beliefs, eventLog, traffic.take(eventLog.names()), traffic::isSeen, elapsedNanos());
     }
 
     private static String nameOf(NodeStatus node) {
@@ -194,8 +196,9 @@ final class LiveCluster {
             else beliefs.recordCondition(now, name, condition);
             return;
         }
-        logSuspicions(
-                now, name, BeliefLogConverter.recordReport(now, node, eventLog.names(), beliefs));
+        var peerBeliefs = BeliefLogConverter.recordReport(now, node, eventLog.names(), beliefs);
+        // A Sentinel logs its suspicions itself.
+        if (!node.member().kind().isSentinel()) logSuspicions(now, name, peerBeliefs);
     }
 
     /// Records the removal of nodes that are no longer members.

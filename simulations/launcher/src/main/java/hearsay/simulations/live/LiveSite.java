@@ -5,7 +5,6 @@ import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.page.LiveData;
 import hearsay.simulations.page.Page;
 import hearsay.simulations.page.PageData;
-import hearsay.simulations.process.AkkaOverview;
 import hearsay.simulations.process.ClusterOverview.Row;
 import hearsay.simulations.process.LaunchedClusterView;
 import hearsay.simulations.process.OpenSlots;
@@ -183,9 +182,9 @@ public final class LiveSite implements AutoCloseable {
         var members = session.cluster.overview().rows().stream().map(Row::member).toList();
         if (session.cluster.isRemoved())
             throw new CommandFailedException("The cluster was stopped.");
-        var console = new CommandConsole(view.directory(), members, session.state.isClusterMode());
+        var console = LiveConsole.of(view.directory(), members, session.state.isClusterMode());
         return HttpResponse.json(
-                console.run(form.required("line"), form.required("node")).toString());
+                console.run(form.required("line"), form.required("node")).toJson().toString());
     }
 
     private HttpResponse setLoad(FormData form) {
@@ -201,20 +200,24 @@ public final class LiveSite implements AutoCloseable {
         var data = new LiveData(current.cluster::isSentinel);
         ClientMetrics.MetricsCursor metrics = current.metrics.new MetricsCursor();
         PageActionRunner.ActionCursor actions = actionRunner.new ActionCursor();
+        var traffic = new LiveTraffic(view.directory(), current.cluster.startMillis());
+        var jvms = new JvmBoxes();
         boolean removalSent = false;
         while (current == session) {
             boolean isGone = current.cluster.isRemoved();
+            if (!isGone) traffic.poll(current.cluster.overview(), current.cluster.elapsedNanos());
             if (!removalSent)
                 page.send(
                         "more",
                         current.cluster
-                                .nextUpdate(data)
+                                .nextUpdate(data, traffic)
+                                .put("recording", traffic.describe())
+                                .put("jvms", jvms.describe(current.cluster.overview()))
                                 .put("probe", new JsonObject.Raw(metrics.nextUpdate()))
                                 .put("orders", new JsonObject.Raw(actions.nextUpdate()))
                                 .put(
                                         "load",
                                         current.probes.map(ShardProbes::isHighLoad).orElse(null))
-                                .put("akka", AkkaOverview.of(current.cluster.overview()).toJson())
                                 .put(
                                         "openSlots",
                                         OpenSlots.of(current.cluster.overview()).stream()

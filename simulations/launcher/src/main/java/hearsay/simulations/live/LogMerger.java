@@ -96,6 +96,7 @@ final class LogMerger {
         } catch (UncheckedIOException e) {
             missing.add(name);
         }
+        eventLog.names().putAll(reader.eventLog().names());
         List<EventLogEntry> entries = reader.entries();
         var parser = parsers.computeIfAbsent(name, any -> new LiveEventParser());
         for (var entry : entries.subList(consumedCounts.getOrDefault(name, 0), entries.size()))

@@ -12,6 +12,7 @@ import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.eventlog.LogLine;
 import hearsay.simulations.eventlog.MemberEvent;
 import hearsay.simulations.eventlog.NodeNames;
+import hearsay.simulations.eventlog.SentinelViewEvent;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.packets.DirectedLink;
 import hearsay.simulations.process.ClusterJournal;
@@ -173,11 +174,9 @@ final class PastReplay {
                     Optional.of(names.of(failed.node().id()));
             case MemberEvent(ClusterLogEvent.FailHeard heard) ->
                     Optional.of(names.of(heard.about().id()));
-            default ->
-                    entry.details().stream()
-                            .filter(detail -> detail.name().equals(LiveEventParser.SUBJECT))
-                            .map(detail -> detail.value().toString())
-                            .findFirst();
+            case SentinelViewEvent view when view.kind() == SentinelViewEvent.Kind.ODOWN ->
+                    Optional.of(view.instance());
+            default -> Optional.empty();
         };
     }
 

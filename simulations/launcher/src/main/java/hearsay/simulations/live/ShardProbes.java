@@ -9,14 +9,17 @@ import hearsay.simulations.reshard.HashSlotKeys;
 import hearsay.simulations.text.SlotText;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/// Runs one [ShardProbe] per shard, where a shard is the slots that a master had when it was first
-/// seen. Without cluster mode, a single probe covers all keys.
+/// Runs one [ShardProbe] per shard, where a shard is the slots that a master has now. Without
+/// cluster mode, a single probe covers all keys.
 final class ShardProbes implements AutoCloseable {
 
     /// The probe key's format. The hash tag in braces selects the slot.
@@ -30,9 +33,15 @@ final class ShardProbes implements AutoCloseable {
     private final ClientMetrics metrics;
     private final OperationCounter operationCounter;
     private final LongSupplier nanos;
-    private final List<ShardProbe> probes = new ArrayList<>();
-    private final List<Thread> threads = new ArrayList<>();
-    private SlotSet coveredSlots = SlotSet.EMPTY;
+
+    /// @param row its index in the metrics
+    private record Running(ShardProbe probe, Thread thread, int slot, int row) {}
+
+    private final List<Running> probes = new CopyOnWriteArrayList<>();
+
+    /// The rows of the metrics whose probe was stopped, because its slot has joined another's.
+    private final Deque<Integer> freeRows = new ArrayDeque<>();
+
     private volatile boolean isHighLoad;
     private volatile ClusterOverview overview = new ClusterOverview(List.of());
 
@@ -50,43 +59,61 @@ final class ShardProbes implements AutoCloseable {
         overview = current;
         if (nanos.getAsLong() < LAUNCH_GRACE_NANOS && !current.isHealthy()) return;
         if (!isClusterMode) {
-            if (probes.isEmpty()) begin("0-16383", KEY_FORMAT.formatted(0), this::standaloneMaster);
+            if (probes.isEmpty())
+                begin("0-16383", 0, KEY_FORMAT.formatted(0), this::standaloneMaster);
             return;
         }
-        for (Row row : current.rows()) {
-            if (!row.isMaster() || row.report().isEmpty()) continue;
-            SlotSet uncovered = row.slots().minus(coveredSlots);
-            if (uncovered.isEmpty()) continue;
-            coveredSlots = coveredSlots.union(uncovered);
-            int slot = lastSlot(uncovered);
-            String name = SlotText.of(uncovered);
+        List<Row> owners =
+                current.rows().stream()
+                        .filter(row -> !row.slots().isEmpty())
+                        .filter(row ->
+                                current.masterOf(lastSlot(row.slots())).equals(Optional.of(row)))
+                        .toList();
+        List<Row> unprobed = new ArrayList<>();
+        for (Row owner : owners) {
+            var own =
+                    probes.stream()
+                            .filter(each -> current.masterOf(each.slot).equals(Optional.of(owner)))
+                            .toList();
+            if (own.isEmpty()) unprobed.add(owner);
+            else {
+                metrics.rename(own.getFirst().row, SlotText.of(owner.slots()));
+                own.stream().skip(1).forEach(this::retire);
+            }
+        }
+        for (Row owner : unprobed) {
+            int slot = lastSlot(owner.slots());
             begin(
-                    name,
+                    SlotText.of(owner.slots()),
+                    slot,
                     HashSlotKeys.find(KEY_FORMAT, slot),
                     () -> overview.masterOf(slot).map(Row::member));
         }
     }
 
-    private synchronized void begin(String name, String key, ShardProbe.MasterLookup lookup) {
-        var probe =
-                new ShardProbe(
-                        directory,
-                        key,
-                        metrics.addShard(name),
-                        lookup,
-                        metrics,
-                        operationCounter,
-                        nanos);
+    private void retire(Running running) {
+        running.probe.stop();
+        probes.remove(running);
+        metrics.rename(running.row, "");
+        freeRows.add(running.row);
+    }
+
+    private synchronized void begin(
+            String name, int slot, String key, ShardProbe.MasterLookup lookup) {
+        int row = freeRows.isEmpty() ? metrics.addShard(name) : freeRows.remove();
+        metrics.rename(row, name);
+        var probe = new ShardProbe(directory, key, row, lookup, metrics, operationCounter, nanos);
         probe.setHighLoad(isHighLoad);
-        probes.add(probe);
-        threads.add(Thread.ofVirtual().name("probe " + name).start(probe));
+        probes.add(
+                new Running(
+                        probe, Thread.ofVirtual().name("probe " + name).start(probe), slot, row));
     }
 
     /// Switches the higher write rate on or off, so that the user can see a fault's effect on a
     /// busy cluster.
     synchronized void setHighLoad(boolean enabled) {
         isHighLoad = enabled;
-        probes.forEach(probe -> probe.setHighLoad(enabled));
+        probes.forEach(each -> each.probe.setHighLoad(enabled));
     }
 
     boolean isHighLoad() {
@@ -118,9 +145,9 @@ final class ShardProbes implements AutoCloseable {
     /// Stops the probes and waits briefly for them to delete their keys.
     @Override
     public void close() {
-        probes.forEach(ShardProbe::stop);
+        probes.forEach(each -> each.probe.stop());
         try {
-            for (Thread thread : threads) thread.join(Duration.ofMillis(CLOSE_TIMEOUT_MILLIS));
+            for (Running each : probes) each.thread.join(Duration.ofMillis(CLOSE_TIMEOUT_MILLIS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

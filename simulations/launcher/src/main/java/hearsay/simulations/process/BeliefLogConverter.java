@@ -5,12 +5,15 @@ import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.SlotSet;
 import hearsay.simulations.belief.Belief;
 import hearsay.simulations.belief.BeliefLog;
+import hearsay.simulations.belief.Holdings;
 import hearsay.simulations.belief.NodeState;
 import hearsay.simulations.belief.ProcessCondition;
 import hearsay.simulations.eventlog.NodeNames;
 import hearsay.simulations.process.NodeStatus.NodeReport;
 import hearsay.simulations.reshard.ClusterNodesLine;
+import hearsay.simulations.status.KeyspaceInfo;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -56,7 +59,19 @@ public final class BeliefLogConverter {
                 .ifPresent(sentinelStatus ->
                         beliefs.put("" + sentinelStatus.port(), beliefOf(sentinelStatus)));
         log.recordBeliefs(nanos, name, beliefs);
+        if (!node.member().kind().isSentinel())
+            log.recordHoldings(nanos, name, holdingsOf(report, names));
         return beliefs;
+    }
+
+    private static Holdings holdingsOf(NodeReport report, NodeNames names) {
+        Map<Integer, String> migrating = new TreeMap<>();
+        Map<Integer, String> importing = new TreeMap<>();
+        for (ClusterNodesLine line : report.nodes()) {
+            line.migrating().forEach((slot, id) -> migrating.put(slot, names.replaceIds(id)));
+            line.importing().forEach((slot, id) -> importing.put(slot, names.replaceIds(id)));
+        }
+        return Holdings.of(KeyspaceInfo.countKeys(report.replication()), migrating, importing);
     }
 
     /// Returns a Sentinel's view of the master that it monitors.

@@ -37,7 +37,8 @@ public record NodeStatus(
     ///
     /// @param nodes CLUSTER NODES; empty without cluster mode
     /// @param clusterState `ok` or `fail`; `ok` without cluster mode
-    /// @param replication INFO replication
+    /// @param replication the fields of INFO, at least of the sections replication, keyspace and
+    ///   errorstats
     /// @param currentEpoch the highest epoch that the node has seen; 0 without cluster mode
     /// @param sentinelStatus a Sentinel's report about its master; empty for a data node, or if no
     ///   master is monitored
@@ -170,8 +171,8 @@ public record NodeStatus(
         // Redis before 7.0 accepts only one section.
         Map<String, String> info =
                 kind.isHearsay()
-                        ? node.callForFields("INFO", section, "akka")
-                        : node.callForFields("INFO", section);
+                        ? node.callForFields("INFO", section, "akka", "keyspace", "errorstats")
+                        : node.callForFields("INFO", kind.isSentinel() ? section : "default");
         var akka = MembershipView.parse(info);
         if (kind.isSentinel())
             return new NodeReport(List.of(), "ok", Map.of(), 0, SentinelStatus.of(info), akka);

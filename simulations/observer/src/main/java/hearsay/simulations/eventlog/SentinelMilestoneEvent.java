@@ -2,6 +2,7 @@ package hearsay.simulations.eventlog;
 
 import hearsay.sentinel.model.InstanceAddress;
 import hearsay.sentinel.model.Milestone;
+import java.util.ArrayList;
 import java.util.List;
 
 /// A log entry for a milestone that a Sentinel has reached in a failover.
@@ -56,8 +57,14 @@ public record SentinelMilestoneEvent(Milestone milestone) implements EntryConten
 
     @Override
     public List<Detail> details() {
-        return List.of(
-                new Detail("master", milestone.master()), new Detail("epoch", milestone.epoch()));
+        List<Detail> details =
+                new ArrayList<>(
+                        List.of(
+                                new Detail("master", milestone.master()),
+                                new Detail("epoch", milestone.epoch())));
+        if (milestone instanceof Milestone.Voted vote)
+            details.add(new Detail("candidate", vote.leader()));
+        return details;
     }
 
     private static String formatAddress(InstanceAddress address) {

@@ -156,7 +156,7 @@ public record ProtocolMessage(MessageType type, Map<String, String> fields) {
     /// tap can begin in the middle of a connection. [SyncDecoder] finds the replies to PSYNC.
     ///
     /// @param isOutbound whether the writer has opened the connection
-    static List<ProtocolMessage> findIn(String text, boolean isOutbound) {
+    public static List<ProtocolMessage> findIn(String text, boolean isOutbound) {
         if (isOutbound)
             return COMMAND.matcher(text)
                     .results()

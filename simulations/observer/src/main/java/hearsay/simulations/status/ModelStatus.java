@@ -4,6 +4,7 @@ import hearsay.gossip.member.Member;
 import hearsay.gossip.member.NodesConf;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.SlotSet;
+import hearsay.node.keyspace.Keyspace;
 import hearsay.node.parts.NodeComponents;
 import hearsay.sentinel.member.Sentinel;
 import java.util.List;
@@ -33,6 +34,11 @@ public record ModelStatus(
     public boolean isLinkUp() {
         var link = components.replication().master();
         return link != null && link.isUp();
+    }
+
+    @Override
+    public long keyCount() {
+        return components.server().keyspaces().all().stream().mapToLong(Keyspace::size).sum();
     }
 
     @Override

@@ -15,6 +15,9 @@ public interface ServerStatus {
     /// Returns whether the server is a replica that is connected to its master and in sync.
     boolean isLinkUp();
 
+    /// Returns the number of keys in all databases.
+    long keyCount();
+
     /// Returns the replication offset.
     long offset();
 

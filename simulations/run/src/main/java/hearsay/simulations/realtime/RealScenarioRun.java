@@ -40,6 +40,7 @@ import hearsay.simulations.shard.ServiceHistory;
 import hearsay.simulations.status.Observer;
 import hearsay.simulations.step.StepReport;
 import hearsay.simulations.step.StepRunner;
+import hearsay.simulations.traffic.Traffic;
 import hearsay.simulations.world.SettingDoubts;
 import java.io.IOException;
 import java.time.Duration;
@@ -227,7 +228,7 @@ public final class RealScenarioRun {
                             eventLog.hash() ^ history.hash(),
                             elapsedNanos(),
                             List.of(),
-                            List.of(),
+                            Traffic.unseen(),
                             BeliefLogConverter.of(polls, eventLog.names()),
                             faultCheck.results(),
                             coverage.findUnobservedFault(),

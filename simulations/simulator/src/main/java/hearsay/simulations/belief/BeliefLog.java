@@ -29,6 +29,15 @@ public final class BeliefLog {
     /// @param bytes approximate number of bytes by which the replica is behind its master
     public record LagChange(long nanos, String replica, long bytes) {}
 
+    /// A node's keys and open slots from the given time on.
+    public record HoldingsChange(long nanos, String node, Holdings holdings) {}
+
+    /// Under load, a count of keys changes all the time. It is recorded after this gap, which grows
+    /// in a long run.
+    private static final long KEY_COUNT_GAP_NANOS = 250_000_000;
+
+    private static final int HOLDINGS_PER_GAP = 500;
+
     /// Lag below this counts as zero, since that much is always in flight.
     private static final long MIN_LAG_BYTES = 1000;
 
@@ -38,6 +47,28 @@ public final class BeliefLog {
     private final List<BeliefChange> beliefChanges = new ArrayList<>();
     private final Map<String, Long> lags = new LinkedHashMap<>();
     private final List<LagChange> lagChanges = new ArrayList<>();
+
+    private final Map<String, HoldingsChange> holdings = new LinkedHashMap<>();
+    private final List<HoldingsChange> holdingsChanges = new ArrayList<>();
+
+    /// Records a change of the open slots at once, and any other after a gap.
+    public void recordHoldings(long nanos, String node, Holdings now) {
+        HoldingsChange last = holdings.get(node);
+        if (last != null && last.holdings.openSlots().equals(now.openSlots())) {
+            long gapNanos =
+                    now.openSlots().isEmpty()
+                            ? KEY_COUNT_GAP_NANOS * (1 + holdingsChanges.size() / HOLDINGS_PER_GAP)
+                            : 0;
+            if (last.holdings.keyCount() == now.keyCount() || nanos - last.nanos < gapNanos) return;
+        }
+        var change = new HoldingsChange(nanos, node, now);
+        holdings.put(node, change);
+        holdingsChanges.add(change);
+    }
+
+    public List<HoldingsChange> holdingsChanges() {
+        return Collections.unmodifiableList(holdingsChanges);
+    }
 
     /// Records a node's current state. Times must not decrease.
     public void recordState(long nanos, String node, NodeState state) {

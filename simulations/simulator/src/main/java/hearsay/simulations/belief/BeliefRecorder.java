@@ -12,6 +12,7 @@ import hearsay.simulations.world.Host;
 import hearsay.simulations.world.World;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -25,6 +26,8 @@ import java.util.TreeMap;
 public final class BeliefRecorder {
 
     private static final long BASE_INTERVAL_NANOS = 100_000_000;
+
+    private static final long SLOT_NANOS = 5_000_000;
 
     /// Largest world, in nodes, that the base sampling interval is meant for.
     private static final int BASE_NODE_COUNT = 20;
@@ -53,6 +56,22 @@ public final class BeliefRecorder {
 
     public BeliefLog log() {
         return log;
+    }
+
+    /// Samples a node's keys and open slots as keys arrive, and again when their slot has probably
+    /// been closed. A slot of a reshard is open for much less than the usual interval.
+    public void watchMigration(String node) {
+        Host host = world.host(Integer.parseInt(node));
+        sampleHoldings(host);
+        var unused = world.eventQueue().after(SLOT_NANOS, () -> sampleHoldings(host));
+    }
+
+    private void sampleHoldings(Host host) {
+        var status = host.status();
+        var cluster = status == null ? null : status.cluster();
+        if (status != null && cluster != null)
+            log.recordHoldings(
+                    world.nanos(), host.name(), holdingsOf(cluster.conf(), status.keyCount()));
     }
 
     /// Defers sampling until the current event has finished, because entries are logged in the
@@ -99,7 +118,7 @@ public final class BeliefRecorder {
         if (!host.isUp()) log.recordCondition(now, host.name(), ProcessCondition.DOWN);
         if (status == null) return;
         var cluster = status.cluster();
-        if (cluster != null) sampleMember(now, host, cluster);
+        if (cluster != null) sampleMember(now, host, cluster, status.keyCount());
         else if (world.sentinels().contains(host)) sampleSentinel(now, host, status);
         else sampleServer(now, host, status);
     }
@@ -108,7 +127,7 @@ public final class BeliefRecorder {
         return host.isPaused() ? ProcessCondition.PAUSED : ProcessCondition.UP;
     }
 
-    private void sampleMember(long now, Host host, ClusterStatus member) {
+    private void sampleMember(long now, Host host, ClusterStatus member, long keyCount) {
         var view = new TreeMap<String, Belief>();
         NodesConf conf = member.conf();
         for (NodesConf.Entry entry : conf.nodes()) view.put(names.of(entry.id()), belief(entry));
@@ -125,6 +144,16 @@ public final class BeliefRecorder {
                         conf.currentEpoch(),
                         member.isOk()));
         log.recordBeliefs(now, host.name(), view);
+        log.recordHoldings(now, host.name(), holdingsOf(conf, keyCount));
+    }
+
+    private Holdings holdingsOf(NodesConf conf, long keyCount) {
+        Map<Integer, String> migrating = new TreeMap<>();
+        Map<Integer, String> importing = new TreeMap<>();
+        for (NodesConf.Entry entry : conf.nodes())
+            for (var open : entry.openSlots())
+                (open.importing() ? importing : migrating).put(open.slot(), names.of(open.peer()));
+        return Holdings.of(keyCount, migrating, importing);
     }
 
     private Belief belief(NodesConf.Entry entry) {
@@ -149,6 +178,7 @@ public final class BeliefRecorder {
         String master = isMaster ? "" : Integer.toString(status.masterPort().getAsInt());
         log.recordState(
                 now, host.name(), new NodeState(condition(host), isMaster, master, 0, 0, true));
+        log.recordHoldings(now, host.name(), new Holdings(status.keyCount(), List.of()));
     }
 
     /// Records a Sentinel's view of its masters.

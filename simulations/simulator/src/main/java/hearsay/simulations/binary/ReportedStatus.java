@@ -5,6 +5,7 @@ import hearsay.gossip.model.NodeId;
 import hearsay.simulations.status.ClusterStatus;
 import hearsay.simulations.status.DetailedStatus;
 import hearsay.simulations.status.DetailedStatus.Instances;
+import hearsay.simulations.status.KeyspaceInfo;
 import hearsay.simulations.status.MonitoredMaster;
 import hearsay.simulations.status.ShardList;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ public final class ReportedStatus implements DetailedStatus {
     static final String STATS = "INFO stats";
     static final String MEMORY = "INFO memory";
 
+    static final String KEYSPACE = "INFO keyspace";
     private static final String PING = "PING";
     private static final String REPLICATION = "INFO replication";
     private static final String CLIENTS = "INFO clients";
@@ -88,7 +90,9 @@ public final class ReportedStatus implements DetailedStatus {
 
     private static List<String> queries(
             boolean isSentinel, boolean isCluster, boolean isDetailed, List<String> masters) {
-        var queries = new ArrayList<>(isSentinel ? List.of(SENTINEL) : List.of(PING, REPLICATION));
+        var queries =
+                new ArrayList<>(
+                        isSentinel ? List.of(SENTINEL) : List.of(PING, REPLICATION, KEYSPACE));
         if (isCluster) queries.addAll(List.of(CLUSTER_INFO, CLUSTER_NODES));
         if (isDetailed) queries.add(CLIENTS);
         for (String master : masters) {
@@ -166,6 +170,11 @@ public final class ReportedStatus implements DetailedStatus {
     @Override
     public boolean isLinkUp() {
         return "up".equals(replication().get("master_link_status"));
+    }
+
+    @Override
+    public long keyCount() {
+        return KeyspaceInfo.countKeys(fields(KEYSPACE));
     }
 
     @Override

@@ -88,7 +88,9 @@ final class StatusPoller implements Connection {
         if (isClusterDue) clusterDueNanos = nanos.getAsLong() + CLUSTER_PERIOD_NANOS;
         var request = new StringBuilder();
         for (String query : queries) {
-            if (!isClusterDue && query.startsWith("CLUSTER")) continue;
+            if (!isClusterDue
+                    && (query.startsWith("CLUSTER") || query.equals(ReportedStatus.KEYSPACE)))
+                continue;
             unanswered.add(query);
             request.append(renamer.apply(query)).append("\r\n");
         }

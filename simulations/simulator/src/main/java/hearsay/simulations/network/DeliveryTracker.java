@@ -12,6 +12,7 @@ final class DeliveryTracker {
     private long fingerprint = 0x9E3779B97F4A7C15L;
     private long deliveryCount;
     private @Nullable Tap tap;
+    private @Nullable StreamTap streamTap;
     private int changeCount;
     private int reachabilityVersion;
     private boolean hasAnyExited;
@@ -103,6 +104,14 @@ final class DeliveryTracker {
     void tap(@Nullable Tap newTap) {
         tap = newTap;
         tapCount++;
+    }
+
+    @Nullable StreamTap streamTap() {
+        return streamTap;
+    }
+
+    void setStreamTap(StreamTap newTap) {
+        streamTap = newTap;
     }
 
     void setWiretap(Wiretap newWiretap, Map<String, Integer> portsByIp) {

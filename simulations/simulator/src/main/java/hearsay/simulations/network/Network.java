@@ -136,6 +136,10 @@ public final class Network {
         deliveries.tap(newTap);
     }
 
+    public void setStreamTap(StreamTap tap) {
+        deliveries.setStreamTap(tap);
+    }
+
     /// Passes the traffic between these machines through a wiretap, which knows them by their
     /// ports.
     public void setWiretap(Wiretap wiretap, Map<String, Integer> portsByIp) {

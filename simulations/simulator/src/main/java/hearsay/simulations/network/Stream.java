@@ -100,7 +100,7 @@ final class Stream extends Socket implements TcpLink {
         }
         var loop = kernel.timedLoop();
         if (loop != null) loop.onWritten(inbox());
-        var segment = new DataSegment(this, writeBuffer, length);
+        var segment = new DataSegment(this, writeBuffer, length, kernel.eventQueue().nanos());
         inFlightBytes += length;
         writeBuffer = EMPTY_BUFFER;
         length = 0;
@@ -254,10 +254,12 @@ final class Stream extends Socket implements TcpLink {
 
         private final byte[] bytes;
         private final int length;
+        private final long sentNanos;
         private boolean acked;
 
-        DataSegment(Stream from, byte[] bytes, int length) {
+        DataSegment(Stream from, byte[] bytes, int length, long sentNanos) {
             super(from);
+            this.sentNanos = sentNanos;
             this.bytes = bytes;
             this.length = length;
         }
@@ -265,7 +267,7 @@ final class Stream extends Socket implements TcpLink {
         DataSegment slice(int start, int end) {
             if (end - start == length) return this;
             return new DataSegment(
-                    (Stream) from, Arrays.copyOfRange(bytes, start, end), end - start);
+                    (Stream) from, Arrays.copyOfRange(bytes, start, end), end - start, sentNanos);
         }
 
         @Override
@@ -294,7 +296,26 @@ final class Stream extends Socket implements TcpLink {
         @Override
         void deliver(Socket to) {
             if (!acked) ack();
+            report(from.kernel.eventQueue().nanos());
             ((Stream) to).onReceived(this);
+        }
+
+        @Override
+        void discard() {
+            report(Long.MAX_VALUE);
+        }
+
+        private void report(long arrivedNanos) {
+            var tap = from.kernel.deliveries().streamTap();
+            if (tap != null)
+                tap.onData(
+                        sentNanos,
+                        arrivedNanos,
+                        from.ip(),
+                        from.out.to().ip(),
+                        from.isOutbound(),
+                        bytes,
+                        length);
         }
 
         @Override

@@ -23,6 +23,7 @@ final class BeliefRows {
     private int statesWritten;
     private int beliefsWritten;
     private int lagsWritten;
+    private int holdingsWritten;
 
     BeliefRows(NodeNumbers nodes) {
         this.nodes = nodes;
@@ -39,8 +40,12 @@ final class BeliefRows {
                 indexByBelief.keySet().stream().skip(knownBeliefCount).map(this::toJson).toList();
         var lags = log.lag().stream().skip(lagsWritten).map(this::toRow).toList();
         lagsWritten += lags.size();
+        var holdings =
+                log.holdingsChanges().stream().skip(holdingsWritten).map(this::toRow).toList();
+        holdingsWritten += holdings.size();
         return new JsonObject()
                 .put("selves", states)
+                .put("holdings", holdings)
                 .put("states", views)
                 .put("beliefs", beliefs)
                 .put("behind", lags);
@@ -72,6 +77,21 @@ final class BeliefRows {
 
     private List<?> toRow(BeliefLog.LagChange change) {
         return List.of(millis(change.nanos()), nodes.of(change.replica()), change.bytes());
+    }
+
+    private List<?> toRow(BeliefLog.HoldingsChange change) {
+        var openSlots =
+                change.holdings().openSlots().stream()
+                        .map(open ->
+                                List.of(
+                                        SlotText.of(open.slots()),
+                                        nodes.lookup(open.peer()),
+                                        open.isImport() ? 1 : 0));
+        return List.of(
+                millis(change.nanos()),
+                nodes.of(change.node()),
+                change.holdings().keyCount(),
+                openSlots.toList());
     }
 
     private JsonObject toJson(Belief belief) {

@@ -2,17 +2,16 @@ package hearsay.simulations.page;
 
 import static hearsay.simulations.page.PageData.millis;
 
-import hearsay.simulations.eventlog.DeliveredMessage;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.Excerpt;
 import hearsay.simulations.eventlog.NodeNames;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.testbed.Fact;
 import hearsay.simulations.trace.JsonLinesWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Writes events as JSON rows: the event log without noise, and the messages through which nodes
-/// reach decisions.
+/// Writes events as JSON rows: the event log without noise.
 final class EventLogRows {
 
     private final NodeNumbers nodes;
@@ -31,7 +30,7 @@ final class EventLogRows {
                     List.of(
                             millis(entry.nanos()),
                             nodes.lookup(entry.source()),
-                            entry.type(),
+                            entry.is(Fact.Kind.INITIAL_ROLE) ? "initial-role" : entry.type(),
                             nodes.pods().replacePorts(entryText(entry, names)),
                             JsonLinesWriter.details(entry, names)));
         }
@@ -44,14 +43,5 @@ final class EventLogRows {
     private static String entryText(EventLogEntry entry, NodeNames names) {
         String text = names.replaceIds(entry.text());
         return entry.type().startsWith("worker-") ? entry.source() + " " + text : text;
-    }
-
-    List<?> toRow(DeliveredMessage arrow) {
-        return List.of(
-                nodes.lookup(arrow.from()),
-                millis(arrow.sentNanos()),
-                nodes.lookup(arrow.to()),
-                millis(arrow.receivedNanos()),
-                arrow.text());
     }
 }

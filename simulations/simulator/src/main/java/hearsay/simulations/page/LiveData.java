@@ -4,8 +4,11 @@ import static hearsay.simulations.page.PageData.millis;
 
 import hearsay.simulations.belief.BeliefLog;
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.eventlog.DeliveredMessage;
 import hearsay.simulations.eventlog.EventLog;
+import hearsay.simulations.timeline.Timeline;
+import hearsay.simulations.traffic.RecordedMessage;
+import hearsay.simulations.traffic.Traffic;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -16,25 +19,44 @@ public final class LiveData {
     private final NodeNumbers nodes;
     private final BeliefRows beliefRows;
     private final EventLogRows eventLogRows;
-    private int arrowsWritten;
+    private final TrafficRows trafficRows;
+    private int entriesRead;
+    private int inferredCount;
 
     /// @param isSentinel tests whether a node name belongs to a Sentinel
     public LiveData(Predicate<String> isSentinel) {
         nodes = new NodeNumbers(isSentinel);
         beliefRows = new BeliefRows(nodes);
         eventLogRows = new EventLogRows(nodes);
+        trafficRows = new TrafficRows(nodes);
     }
 
-    /// Returns everything not yet sent.
-    public JsonObject nextUpdate(BeliefLog beliefs, EventLog eventLog, long nowNanos) {
+    /// Returns everything not yet sent. Returns everything not yet sent.
+    ///
+    /// @param seen the messages that nodes have received since the last call
+    /// @param isSeen tests whether such a list has or had a message, which the logs need then not
+    ///   report
+    public JsonObject nextUpdate(
+            BeliefLog beliefs,
+            EventLog eventLog,
+            Traffic seen,
+            Predicate<RecordedMessage> isSeen,
+            long nowNanos) {
         JsonObject update = beliefRows.nextRows(beliefs);
-        List<DeliveredMessage> arrows =
-                DeliveredMessage.infer(eventLog.entries(), eventLog.names());
-        update.put("events", eventLogRows.nextRows(eventLog.entries(), eventLog.names()))
-                .put(
-                        "arrows",
-                        arrows.stream().skip(arrowsWritten).map(eventLogRows::toRow).toList());
-        arrowsWritten = arrows.size();
-        return update.put("nodes", nodes.takeNewNodes()).put("end", millis(nowNanos));
+        List<RecordedMessage> notable = new ArrayList<>(seen.notable());
+        if (eventLog.entries().size() > entriesRead) {
+            entriesRead = eventLog.entries().size();
+            List<RecordedMessage> inferred = Traffic.unseen().orInferredFrom(eventLog).notable();
+            inferred.stream().skip(inferredCount).filter(isSeen.negate()).forEach(notable::add);
+            inferredCount = inferred.size();
+            update.put(
+                    "periods",
+                    PeriodRows.of(
+                            Timeline.of(eventLog.entries(), eventLog.names(), 0, nowNanos), nodes));
+        }
+        return update.put("events", eventLogRows.nextRows(eventLog.entries(), eventLog.names()))
+                .putAll(trafficRows.nextRows(notable, seen.routine()))
+                .put("nodes", nodes.takeNewNodes())
+                .put("end", millis(nowNanos));
     }
 }

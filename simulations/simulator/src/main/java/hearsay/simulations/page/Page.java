@@ -40,10 +40,20 @@ public final class Page {
                     "load",
                     "memory",
                     "curves",
-                    "places",
+                    "messages",
+                    "redirects",
+                    "layout",
+                    "ring",
+                    "discs",
+                    "labels",
+                    "flights",
+                    "causes",
+                    "tally",
+                    "migrations",
+                    "inspector",
                     "timers",
                     "pace",
-                    "cluster",
+                    "picture",
                     "beliefs",
                     "events",
                     "verdict",
@@ -55,7 +65,6 @@ public final class Page {
                     "orders",
                     "clientfaults",
                     "console",
-                    "members",
                     "live",
                     "spread",
                     "many",
@@ -91,6 +100,7 @@ public final class Page {
                         "STYLE",
                                 readResource(uplotPath + "/dist/uPlot.min.css")
                                         + readPageResource("page.css")
+                                        + readPageResource("picture.css")
                                         + readPageResource("live.css")
                                         + readPageResource("steps.css"),
                         "CHARTS", readResource(uplotPath + "/dist/uPlot.iife.min.js"),

@@ -16,17 +16,18 @@ import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Readings;
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.eventlog.DeliveredMessage;
 import hearsay.simulations.eventlog.NodeNames;
 import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.timeline.Timeline;
+import hearsay.simulations.traffic.Traffic;
 import java.util.ArrayList;
 import java.util.List;
 
 /// Page data for one run, as a single JSON object.
 ///
 /// Times are milliseconds since the world began, as in the event log, with up to three decimals.
-/// Rows are arrays in ascending time order. They refer to a node by its index in `nodes`, and to
-/// the world as -1.
+/// The page shows them relative to `origin`, the scenario's start. Rows are arrays in ascending
+/// time order. They refer to a node by its index in `nodes`, and to the world as -1.
 ///
 /// | member    | content |
 /// |-----------|---------|
@@ -35,7 +36,9 @@ import java.util.List;
 /// | `states`  | the distinct views that a node may have of another |
 /// | `beliefs` | time, observer, observed node, index into `states`; -1 if the node is unknown |
 /// | `events`  | time, node, event name, text, details |
-/// | `arrows`  | sender, send time, receiver, arrival time, text |
+/// | `arrows`, `beats` | the messages, see [TrafficRows] |
+/// | `periods` | the states of the timeline, see [PeriodRows] |
+/// | `holdings` | time, node, keys, and its open slots, each with their peer and whether it imports them |
 /// | `clients` | operation counts and latencies per time bucket |
 /// | `shards`  | done and stuck operations per time bucket; start and end of each outage |
 /// | `workers` | entries recorded by workers that ran their own code, and their pauses |
@@ -111,6 +114,7 @@ public final class RunData implements PageData {
                 .put(AnswerData.MEMBER, AnswerData.of(answer, pods))
                 .put("result", verdict.toJson().put("counts", verdict.counts()))
                 .put("begin", millis(startNanos))
+                .put("origin", millis(result.shards().startNanos()))
                 .put("end", millis(result.nanos()))
                 .putAll(historyJson(startNanos))
                 .put(
@@ -133,12 +137,25 @@ public final class RunData implements PageData {
         NodeNames names = result.eventLog().names();
         var nodes = new NodeNumbers(LocationNames.of(result.scenario().world()), pods);
         var events = new EventLogRows(nodes);
+        Traffic traffic = result.traffic().orInferredFrom(result.eventLog());
         Buckets buckets = Buckets.of(startNanos, result.nanos());
         JsonObject json =
                 new BeliefRows(nodes)
                         .nextRows(result.beliefs())
                         .put("events", events.nextRows(result.eventLog().entries(), names))
-                        .put("arrows", arrows(names).stream().map(events::toRow).toList())
+                        .putAll(
+                                new TrafficRows(nodes)
+                                        .nextRows(traffic.notable(), traffic.routine()))
+                        .put("recording", TrafficRows.describe(traffic, buckets))
+                        .put(
+                                "periods",
+                                PeriodRows.of(
+                                        Timeline.of(
+                                                result.eventLog().entries(),
+                                                names,
+                                                startNanos,
+                                                result.nanos()),
+                                        nodes))
                         .put("nodes", nodes.takeNewNodes())
                         .put("clients", new ClientRows(buckets, result.history()).toJson());
         if (!result.scenario().workloads().isEmpty() || result.scenario().programs().isEmpty())
@@ -159,11 +176,6 @@ public final class RunData implements PageData {
 
     /// Messages between real processes are not captured, but some can be inferred from their event
     /// logs.
-    private List<DeliveredMessage> arrows(NodeNames names) {
-        return result.messages().isEmpty()
-                ? DeliveredMessage.infer(result.eventLog().entries(), names)
-                : DeliveredMessage.of(result.messages(), names);
-    }
 
     private JsonObject json(Metric metric, Reading reading) {
         return new JsonObject()

@@ -5,14 +5,13 @@ import static hearsay.simulations.page.PageData.millis;
 import hearsay.gossip.model.Slot;
 import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.routing.HashSlot;
-import hearsay.simulations.belief.Belief;
-import hearsay.simulations.belief.BeliefLog;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.Request;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.shard.Downtime;
 import hearsay.simulations.shard.RangeHistory;
+import hearsay.simulations.shard.ShardHistory;
 import hearsay.simulations.text.SlotText;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -21,8 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Writes the availability of each shard as seen by clients. A shard is the set of slots that a
-/// master served when it was first observed.
+/// Writes the availability of each shard as seen by clients. Slots that change their owner get a
+/// row of their own.
 ///
 /// Each bucket holds the number of operations that succeeded and the number that were stuck:
 /// failed, or pending for longer than [#SLOW_THRESHOLD_NANOS].
@@ -52,19 +51,14 @@ final class ShardRows {
     private final Map<SlotSet, Shard> shards = new LinkedHashMap<>();
     private final Shard[] bySlot = new Shard[Slot.COUNT];
 
-    private ShardRows(Buckets buckets, BeliefLog beliefs) {
+    private ShardRows(Buckets buckets, List<ShardHistory.Range> ranges) {
         this.buckets = buckets;
-        for (BeliefLog.BeliefChange change : beliefs.beliefChanges()) {
-            Belief belief = change.belief();
-            boolean isSelfView = change.observer().equals(change.subject());
-            if (!isSelfView || belief == null || belief.slots().isEmpty()) continue;
-            if (bySlot[belief.slots().next(0)] == null) add(belief.slots());
-        }
+        ranges.forEach(range -> add(range.slots()));
         if (shards.isEmpty()) add(SlotSet.ALL);
     }
 
     static List<JsonObject> of(Buckets buckets, RunResult run) {
-        var rows = new ShardRows(buckets, run.beliefs());
+        var rows = new ShardRows(buckets, run.shards().ranges());
         rows.count(run.service().requests());
         for (RangeHistory range : run.service().ranges()) {
             Shard shard = rows.bySlot[range.slots().next(0)];

@@ -1,5 +1,8 @@
 package hearsay.simulations.page;
 
+import java.util.Optional;
+import hearsay.simulations.fault.MessageType;
+import hearsay.simulations.traffic.RecordedMessage;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.protocol.Occurrence;
@@ -28,6 +31,8 @@ public final class StepsData {
                     WorldEvent.PAUSE,
                     WorldEvent.RESUME);
 
+    private static final int MAX_NEWS = 40;
+
     private StepsData() {}
 
     /// Returns the data as gzip in Base64, for a page with hundreds of diagrams.
@@ -43,7 +48,8 @@ public final class StepsData {
 
     public static JsonObject of(RunResult run) {
         List<Occurrence> trace =
-                Stream.concat(run.steps().trace().stream(), processEvents(run))
+                Stream.of(run.steps().trace().stream(), processEvents(run), news(run))
+                        .flatMap(part -> part)
                         .sorted(Comparator.comparingLong(Occurrence::nanos))
                         .toList();
         return new JsonObject()
@@ -61,8 +67,7 @@ public final class StepsData {
 
     /// Returns what was done to processes during the steps, so that a silent node has a lane too.
     private static Stream<Occurrence> processEvents(RunResult run) {
-        long endNanos =
-                run.steps().results().stream().mapToLong(StepReport.Result::nanos).max().orElse(0);
+        long endNanos = endOf(run);
         return run.eventLog().entries().stream()
                 .filter(entry ->
                         entry.nanos() <= endNanos
@@ -75,6 +80,42 @@ public final class StepsData {
                                 Integer.parseInt(entry.source()),
                                 0,
                                 Map.of()));
+    }
+
+    /// Returns the last heartbeats with news that no step has matched. Steps see heartbeats as
+    /// routine.
+    private static Stream<Occurrence> news(RunResult run) {
+        List<Occurrence> trace = run.steps().trace();
+        long endNanos = endOf(run);
+        List<Occurrence> news =
+                run.traffic().notable().stream()
+                        .filter(message -> message.sentNanos() <= endNanos)
+                        .flatMap(message -> toHeartbeat(message).stream())
+                        .filter(beat ->
+                                trace.stream()
+                                        .noneMatch(other ->
+                                                other.nanos() == beat.nanos()
+                                                        && other.node() == beat.node()
+                                                        && other.receiver() == beat.receiver()))
+                        .toList();
+        return news.stream().skip(Math.max(0, news.size() - MAX_NEWS));
+    }
+
+    private static Optional<Occurrence> toHeartbeat(RecordedMessage message) {
+        String[] parts = message.content().text().split(": ", 2);
+        return MessageType.find(parts[0])
+                .filter(type -> type.isRoutine() && parts.length == 2)
+                .map(type ->
+                        new Occurrence(
+                                message.sentNanos(),
+                                type.keyword(),
+                                Integer.parseInt(message.from()),
+                                Integer.parseInt(message.to()),
+                                Map.of("news", parts[1])));
+    }
+
+    private static long endOf(RunResult run) {
+        return run.steps().results().stream().mapToLong(StepReport.Result::nanos).max().orElse(0);
     }
 
     public static List<JsonObject> results(StepReport report) {

@@ -152,7 +152,7 @@ public final class OutputDirectory {
         EventLogFiles.write(
                 directory,
                 result.eventLog(),
-                result.messages(),
+                result.traffic(),
                 failureTimes(result.history()),
                 result.nanos());
         writeHistory(result.history());

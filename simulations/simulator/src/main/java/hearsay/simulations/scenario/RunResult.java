@@ -11,7 +11,6 @@ import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.doubt.Doubt.Level;
 import hearsay.simulations.doubt.Doubts;
 import hearsay.simulations.eventlog.EventLog;
-import hearsay.simulations.eventlog.RecordedMessage;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.memory.MemoryReport;
 import hearsay.simulations.metric.ClientMetrics;
@@ -32,6 +31,7 @@ import hearsay.simulations.simulated.SimulatedTestbed;
 import hearsay.simulations.step.StepReport;
 import hearsay.simulations.text.Durations;
 import hearsay.simulations.timeline.Timeline;
+import hearsay.simulations.traffic.Traffic;
 import hearsay.simulations.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,7 @@ import java.util.stream.Stream;
 /// @param nanos the end time
 /// @param injectedFaults the injected faults with fixed times and explicit ports, which replay the
 ///   scenario without randomness
-/// @param messages the messages through which nodes reach decisions, if the run was recorded
+/// @param traffic the messages between the processes, if the run was recorded
 /// @param beliefs each node's view of the cluster, if the run was recorded
 /// @param unobservedFault the first fault that came after the clients had stopped
 /// @param doubts the ways in which the run differed from real servers, or from what the scenario
@@ -63,7 +63,7 @@ public record RunResult(
         long hash,
         long nanos,
         List<ScheduledFault> injectedFaults,
-        List<RecordedMessage> messages,
+        Traffic traffic,
         BeliefLog beliefs,
         List<FaultResult> faultResults,
         Optional<String> unobservedFault,
@@ -78,7 +78,6 @@ public record RunResult(
         verdicts = List.copyOf(verdicts);
         metrics = List.copyOf(metrics);
         injectedFaults = List.copyOf(injectedFaults);
-        messages = List.copyOf(messages);
 
         doubts = List.copyOf(doubts);
     }
@@ -94,7 +93,7 @@ public record RunResult(
             FaultScheduler nemesis,
             SimulatedTestbed testbed,
             List<Doubt> workerGaps,
-            List<RecordedMessage> messages,
+            Traffic traffic,
             BeliefLog beliefs,
             StepReport steps,
             Optional<LoadReport> load) {
@@ -151,7 +150,7 @@ public record RunResult(
                 hash(world, history),
                 world.nanos(),
                 nemesis.injected(),
-                messages,
+                traffic,
                 beliefs,
                 faults.results(),
                 coverage.findUnobservedFault(),
@@ -250,7 +249,7 @@ public record RunResult(
                 hash,
                 nanos,
                 injectedFaults,
-                messages,
+                traffic,
                 beliefs,
                 faultResults,
                 unobservedFault,

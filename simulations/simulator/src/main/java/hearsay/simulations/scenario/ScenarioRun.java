@@ -19,7 +19,6 @@ import hearsay.simulations.check.RunMonitor;
 import hearsay.simulations.check.WriteRecorder;
 import hearsay.simulations.data.ReplicaComparison;
 import hearsay.simulations.doubt.Doubt;
-import hearsay.simulations.eventlog.RecordedMessage;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.recovery.LoadReport;
@@ -28,21 +27,23 @@ import hearsay.simulations.simulated.SimulatedTestbed;
 import hearsay.simulations.step.Step;
 import hearsay.simulations.step.StepReport;
 import hearsay.simulations.step.StepRunner;
-import hearsay.simulations.trace.BusRecorder;
+import hearsay.simulations.text.Durations;
+import hearsay.simulations.trace.TrafficRecorder;
+import hearsay.simulations.traffic.Traffic;
 import hearsay.simulations.workload.Sandbox;
 import hearsay.simulations.workload.WorkerGroup;
 import hearsay.simulations.workload.WorkloadRunner;
 import hearsay.simulations.world.Aging;
 import hearsay.simulations.world.DataPlan;
 import hearsay.simulations.world.Host;
+import hearsay.simulations.world.InterruptedRunException;
 import hearsay.simulations.world.ProcessBehavior;
 import hearsay.simulations.world.QueueOverflow;
 import hearsay.simulations.world.World;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -96,7 +97,7 @@ public final class ScenarioRun {
     private final EvictionRecorder evictionRecorder;
     private final Optional<RecoveryWatch> recoveryWatch;
 
-    private List<RecordedMessage> messages = List.of();
+    private Traffic traffic = Traffic.unseen();
     private long checkpointNanos;
     private long settleStartNanos;
     private long hashBeforeCheckpoint;
@@ -237,6 +238,45 @@ public final class ScenarioRun {
                 run -> {
                     run.begin();
                     return observer.apply(run.world);
+                });
+    }
+
+    /// Runs a scenario through all its phases up to a time of the event log, and hands its world to
+    /// an action.
+    ///
+    /// @throws IllegalArgumentException if the run does not include that time
+    public static <T> T interrupt(
+            Scenario scenario,
+            long seed,
+            Duration moment,
+            BiFunction<World, SimulatedTestbed, T> action) {
+        return withRun(
+                scenario,
+                seed,
+                ProcessBehavior.DEFAULT,
+                run -> {
+                    long startNanos = run.world.nanos();
+                    // Printed times are rounded down to microseconds.
+                    long nanos = moment.toNanos() + 999;
+                    try {
+                        if (nanos >= startNanos) run.world.interruptAt(nanos);
+                        run.execute();
+                    } catch (InterruptedRunException reached) {
+                        return action.apply(run.world, run.testbed);
+                    }
+                    if (nanos >= startNanos && moment.toNanos() <= run.world.nanos()) {
+                        run.world.interruptAt(Long.MAX_VALUE);
+                        return action.apply(run.world, run.testbed);
+                    }
+                    throw new IllegalArgumentException(
+                            "%s is not within the run; with seed %s it lasts from %s to %s of the event log."
+                                    .formatted(
+                                            Durations.formatExactSeconds(moment),
+                                            seed,
+                                            Durations.formatExactSeconds(
+                                                    Duration.ofNanos(startNanos)),
+                                            Durations.formatExactSeconds(
+                                                    Duration.ofNanos(run.world.nanos()))));
                 });
     }
 
@@ -459,7 +499,7 @@ public final class ScenarioRun {
                 nemesis,
                 testbed,
                 workerGaps,
-                messages,
+                traffic,
                 beliefs,
                 steps == null ? StepReport.NONE : steps.report(),
                 loadReport());
@@ -467,13 +507,17 @@ public final class ScenarioRun {
 
     private void startRecording() {
         isRecording = true;
-        Map<String, String> names = new TreeMap<>();
-        for (Host host : world.hosts()) names.put(host.ip(), host.name());
-        var recorder = new BusRecorder(ip -> names.getOrDefault(ip, ip));
-        messages = recorder.messages();
-        beliefs = BeliefRecorder.of(world).log();
+        var beliefRecorder = BeliefRecorder.of(world);
+        beliefs = beliefRecorder.log();
+        var recorder =
+                new TrafficRecorder(
+                        world,
+                        world.nanos() + RoutinePeriod.startOf(scenario).toNanos(),
+                        beliefRecorder::watchMigration);
+        traffic = recorder.traffic();
         var tap = monitor.tap();
         world.network().setTap(tap == null ? recorder : new CompositeTap(tap, recorder));
+        world.network().setStreamTap(recorder);
     }
 
     private void begin() {

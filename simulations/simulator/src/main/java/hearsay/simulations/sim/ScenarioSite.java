@@ -1,5 +1,6 @@
 package hearsay.simulations.sim;
 
+import hearsay.simulations.ask.PastConsole;
 import hearsay.simulations.branch.Branch;
 import hearsay.simulations.branch.FaultChoice;
 import hearsay.simulations.branch.FaultMenu;
@@ -49,7 +50,9 @@ final class ScenarioSite implements AutoCloseable {
         faultMenuJson = BranchData.paletteJson(run.result().scenario().world());
         server = new PageServer(port);
         addPage(run);
-        server.get("/", this::handlePage).post("/branch", this::handleBranch);
+        server.get("/", this::handlePage)
+                .post("/branch", this::handleBranch)
+                .post("/console", this::handleConsole);
         server.start();
     }
 
@@ -98,11 +101,14 @@ final class ScenarioSite implements AutoCloseable {
 
     private HttpResponse handleBranch(FormData form) throws IOException, InterruptedException {
         branchRequested = true;
-        long nanos = (long) (Double.parseDouble(form.required("at")) * 1e6);
         RunResult baseRun = run(Integer.parseInt(form.required("from")));
-        String fault = parseFault(form);
+        String fault =
+                form.values("line").isEmpty()
+                        ? parseFault(form)
+                        : PastConsole.toFault(
+                                Integer.parseInt(form.required("node")), form.required("line"));
         try {
-            var at = Duration.ofNanos(nanos);
+            Duration at = momentOf(form);
             Branch branch = Branch.of(baseRun, at, List.of(fault));
             String commandLine =
                     baseRun == run(0)
@@ -113,6 +119,23 @@ final class ScenarioSite implements AutoCloseable {
         } catch (BadStory e) {
             throw new IllegalArgumentException(e.text(), e);
         }
+    }
+
+    private HttpResponse handleConsole(FormData form) {
+        branchRequested = true;
+        RunResult run = run(Integer.parseInt(form.required("from")));
+        var result =
+                PastConsole.ask(
+                        run.scenario(),
+                        run.seed(),
+                        momentOf(form),
+                        Optional.of(form.required("node")),
+                        form.required("line"));
+        return HttpResponse.json(result.toJson().toString());
+    }
+
+    private static Duration momentOf(FormData form) {
+        return Duration.ofNanos(Math.round(Double.parseDouble(form.required("at")) * 1e6));
     }
 
     private synchronized RunResult run(int number) {

@@ -91,6 +91,7 @@ import picocli.CommandLine.Spec;
             "  ${ROOT-COMMAND-NAME} sim kill-master --seeds 1..1000 --set timeout=5s",
             "  ${ROOT-COMMAND-NAME} sim choose-node-timeout --sweep timeout=1s,5s --limit \"worst outage < 10s\"",
             "  ${ROOT-COMMAND-NAME} sim kill-master --at 27.5 --fault \"pause = 7003, for = 5s\"",
+            "  ${ROOT-COMMAND-NAME} sim kill-master --at 21 --ask \"CLUSTER NODES\" --node 7002",
             "  ${ROOT-COMMAND-NAME} sim my-scenario.conf --shrink",
             "  ${ROOT-COMMAND-NAME} sim museum     # lists former Redis bugs that can be reproduced"
         })
@@ -132,8 +133,7 @@ public final class SimCommand implements Callable<Integer> {
             names = "--at",
             paramLabel = "TIME",
             converter = TimeOption.Moment.class,
-            description =
-                    "Branches the run at this time of the event log, and injects --fault there.")
+            description = "A time of the event log, at which to inject --fault or to send --ask.")
     private @Nullable Duration at;
 
     @Option(
@@ -143,6 +143,8 @@ public final class SimCommand implements Callable<Integer> {
                     "The fault to inject at --at, in scenario syntax: \"pause = 7003, for = 5s\";"
                             + " may be repeated.")
     private List<String> faults = new ArrayList<>();
+
+    @Mixin private AskOptions ask = new AskOptions();
 
     @Option(
             names = "--save",
@@ -220,6 +222,8 @@ public final class SimCommand implements Callable<Integer> {
         if (!scenario.schedule().cases().isEmpty()) return runSweep();
         if (seeds != null) return runSeeds(scenario, seeds.toRange(1));
         long seedValue = seed == null ? scenario.seed().orElse(1) : parseSeed(seed);
+        if (at != null && ask.isRequested())
+            return ask.run(scenario, seedValue, at, options.commandLineBuilder(scenarioName), spec);
         return at == null ? runSeed(scenario, seedValue) : runBranch(scenario, seedValue, at);
     }
 
@@ -302,7 +306,8 @@ public final class SimCommand implements Callable<Integer> {
     }
 
     private void checkBranch() {
-        if ((at == null) != faults.isEmpty())
+        ask.check(at != null, spec);
+        if (!ask.isRequested() && (at == null) != faults.isEmpty())
             throw usageError(
                     "--at and --fault must be used together: --at 27.5 --fault \"crash = master of slot 0\"");
         if (seeds != null && (at != null || saveFile != null))

@@ -8,7 +8,7 @@ import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventLogFormatter;
 import hearsay.simulations.eventlog.Excerpt;
 import hearsay.simulations.eventlog.NodeNames;
-import hearsay.simulations.eventlog.RecordedMessage;
+import hearsay.simulations.traffic.Traffic;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,13 +30,13 @@ public final class EventLogFiles {
     private EventLogFiles() {}
 
     /// @param directory created if it does not exist
-    /// @param messages the recorded bus messages; if empty, messages are inferred from the log
+    /// @param traffic if it was not seen, messages are inferred from the log
     /// @param failureTimes the times at which client operations failed
     /// @param untilNanos the time at which the run ended
     public static void write(
             Path directory,
             EventLog eventLog,
-            List<RecordedMessage> messages,
+            Traffic traffic,
             long[] failureTimes,
             long untilNanos)
             throws IOException {
@@ -46,9 +46,7 @@ public final class EventLogFiles {
         NodeNames names = eventLog.names();
         List<EventLogEntry> entries = eventLog.entries();
         List<DeliveredMessage> deliveries =
-                messages.isEmpty()
-                        ? DeliveredMessage.infer(entries, names)
-                        : DeliveredMessage.of(messages, names);
+                traffic.orInferredFrom(eventLog).deliveredBetweenNodes();
         try (BufferedWriter file = Files.newBufferedWriter(directory.resolve("diary.txt"))) {
             new EventLogFormatter(names).write(entries, entry -> true, file);
         }

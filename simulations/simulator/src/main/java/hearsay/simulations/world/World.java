@@ -60,6 +60,7 @@ public final class World implements AutoCloseable {
     private final Simulation simulation;
     private final Network network;
     private @Nullable Wiretap wiretap;
+    private long interruptNanos = Long.MAX_VALUE;
     private final EventLog eventLog;
     private final WorldPlan plan;
     private final ProcessBehavior behavior;
@@ -679,9 +680,19 @@ public final class World implements AutoCloseable {
 
     /// @throws QueueOverflow.StoppedException if a node's queue has passed its limit
     public void runUntil(long nanos) {
+        if (nanos >= interruptNanos) {
+            simulation.runUntil(interruptNanos);
+            interruptNanos = Long.MAX_VALUE;
+            throw new InterruptedRunException();
+        }
         simulation.runUntil(nanos);
         if (queueOverflow().isPresent())
             throw new QueueOverflow.StoppedException(queueOverflow().get());
+    }
+
+    /// Makes [#runUntil] throw an [InterruptedRunException] when it has reached a time.
+    public void interruptAt(long nanos) {
+        interruptNanos = nanos;
     }
 
     public void runFor(long nanos) {

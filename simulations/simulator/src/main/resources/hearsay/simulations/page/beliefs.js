@@ -8,7 +8,8 @@ import { WORLD } from "hearsay/run";
 const MOST_IN_TABLE = 16;
 const MOST_DISPUTES = 14;
 
-const HEALTH = { ok: ["·", "answers"], pfail: ["?", "is suspected (PFAIL)"], fail: ["✕", "has failed (FAIL)"] };
+const IN_CLUSTER = { ok: ["·", "answers"], pfail: ["?", "is suspected (PFAIL)"], fail: ["✕", "has failed (FAIL)"] };
+const UNDER_SENTINELS = { ok: ["·", "answers"], pfail: ["?", "is down for it (SDOWN)"], fail: ["✕", "is down for a quorum (ODOWN)"] };
 
 export class Beliefs {
   #run;
@@ -17,6 +18,7 @@ export class Beliefs {
   #disputes = make("ul");
   #shown = "";
   #said = null;
+  #health;
 
   // For whom the table was made, and its parts.
   #built = "";
@@ -25,9 +27,10 @@ export class Beliefs {
   constructor(run, moment, box) {
     this.#run = run;
     this.#moment = moment;
+    this.#health = run.nodes.some(({ kind }) => kind === "sentinel") ? UNDER_SENTINELS : IN_CLUSTER;
     box.append(
       make("h2", {}, "Each node's view"),
-      make("p", { className: "hint" }, ...explained("Each row is one node's own view: ? it suspects that node (PFAIL), ✕ it has marked it as failed (FAIL). A view changes only when a message arrives or a timeout expires.")),
+      make("p", { className: "hint" }, ...explained(`Each row is one node's own view: ? the other node ${this.#health.pfail[1]}, ✕ it ${this.#health.fail[1]}. A view changes only when a message arrives or a timeout expires.`)),
       this.#table,
       make("h3", {}, "They disagree about"),
       this.#disputes,
@@ -80,7 +83,7 @@ export class Beliefs {
     if (cell.belief === belief) return;
     cell.belief = belief;
     const name = this.#run.nameOf(who);
-    const [sign, words] = belief ? HEALTH[belief.health] : ["", ""];
+    const [sign, words] = belief ? this.#health[belief.health] : ["", ""];
     if (who === about.number) Object.assign(cell.box, { className: "self", title: `${about.name} itself` });
     else if (!belief) Object.assign(cell.box, { className: "", textContent: "", title: `${name} does not know ${about.name}` });
     else Object.assign(cell.box, { className: belief.health, textContent: sign, title: `${name}: ${about.name} ${words}; ${this.#place(belief)}` });
@@ -103,7 +106,7 @@ export class Beliefs {
         parties.get(belief)?.push(who);
       }
       if (parties.size < 2) continue;
-      this.#dispute(about, parties, (belief) => HEALTH[belief.health][1], (who) => who !== about.number, lines);
+      this.#dispute(about, parties, (belief) => this.#health[belief.health][1], (who) => who !== about.number, lines);
       this.#dispute(about, parties, (belief) => this.#place(belief), () => true, lines);
     }
     const text = lines.map((line) => line.flat().join("")).join("\n");

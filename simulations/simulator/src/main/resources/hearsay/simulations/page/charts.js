@@ -4,6 +4,7 @@ import { GUTTER, MARGIN, ticks, widthOf } from "hearsay/axis";
 import { make, put } from "hearsay/dom";
 import { chartsOfLoad } from "hearsay/load";
 import { chartOfMemory } from "hearsay/memory";
+import { chartsOfRedirects } from "hearsay/redirects";
 import { colours } from "hearsay/theme";
 
 const HEIGHT = 92;
@@ -121,12 +122,13 @@ function chartsOfServers({ clients, loads, memory }) {
 }
 
 // Of a simulated run: how much all clients did, and how long it took them.
-export function chartsOfClients({ clients }) {
+export function chartsOfClients({ clients, recording }) {
   if (!clients?.done.some((count, i) => count + clients.refused[i] + clients.silent[i])) return { times: [], charts: [] };
   const { every, from, done, refused, silent, median, p99, longest } = clients;
   const perSecond = 1000 / every;
+  const times = done.map((_, i) => from + i * every);
   return {
-    times: done.map((_, i) => from + i * every),
+    times,
     charts: [
       {
         title: "operations per second",
@@ -144,6 +146,7 @@ export function chartsOfClients({ clients }) {
           ["longest", colours.bad, longest],
         ],
       },
+      ...chartsOfRedirects(recording?.redirects, times, every),
     ],
   };
 }

@@ -1,109 +1,117 @@
-// The live page's console. It shows the way of a command through the cluster, as text and on the picture.
+// The console below the picture. It shows the way of a command through the nodes, as text and in the picture. In a
+// simulation it asks at the moment that the page shows.
 
-const MAX_ENTRIES = 20;
-const REDIRECTS = ["MOVED", "ASK"];
+import { clock } from "hearsay/axis";
+import { make, put } from "hearsay/dom";
+import { WORLD } from "hearsay/run";
 
 /** @typedef {{node: string, asking: boolean, kind: string, text: string}} Step */
-/** @typedef {{post: (path: string, fields: string[][]) => Promise<{slot: number | null, steps: Step[]}>}} Server */
-/**
- * @typedef {object} Dom
- * @property {<Name extends keyof HTMLElementTagNameMap>(name: Name, properties: object, ...children: (Node | string)[]) => HTMLElementTagNameMap[Name]} make
- * @property {(name: string, attributes: object, ...children: (Node | string)[]) => SVGElement} svg
- */
-/**
- * @typedef {object} Picture
- * @property {(name: string) => {x: number, y: number, radius: number}} placeOf
- * @property {SVGElement} overlay
- */
+/** @typedef {{slot: number | null, steps: Step[], fault?: string | null}} Route */
+
+const MAX_ENTRIES = 20;
 
 export class Console {
+  #run;
+  #moment;
   #server;
-  #dom;
   #picture;
-  #node;
-  #line;
-  #entries;
+  #node = make("select", { ariaLabel: "The node to ask first" });
+  #line = make("input", { ariaLabel: "Command", autocomplete: "off", spellcheck: false });
+  #entries = make("ol", { ariaLive: "polite" });
   #lastLine = "";
 
   /**
-   * @param {Server} server
-   * @param {Dom} dom
-   * @param {Picture} picture
+   * @param {import("hearsay/run").Run} run
+   * @param {import("hearsay/moment").Moment} moment
+   * @param {import("hearsay/server").Server} server
+   * @param {import("hearsay/picture").Picture} picture
    */
-  constructor(server, dom, picture) {
-    const { make } = dom;
+  constructor(run, moment, server, picture) {
+    this.#run = run;
+    this.#moment = moment;
     this.#server = server;
-    this.#dom = dom;
     this.#picture = picture;
-    this.#node = make("select", { ariaLabel: "The node to ask first" });
-    this.#line = make("input", { ariaLabel: "Command", placeholder: "SET greeting hello", autocomplete: "off", spellcheck: false });
-    this.#entries = make("ol", { ariaLive: "polite" });
+    const isLive = run.kind === "live";
+    const when = make("b");
+    this.#line.placeholder = isLive ? "SET greeting hello" : "GET b, CLUSTER NODES, INFO";
     const clear = make("button", { type: "button", onclick: () => this.#clear() }, "Clear");
-    const form = make("form", {}, this.#node, this.#line, make("button", {}, "Run"), clear);
+    const form = make("form", {}, this.#node, this.#line, make("button", {}, isLive ? "Run" : "Ask"), clear);
     form.addEventListener("submit", (event) => {
       event.preventDefault();
-      void this.#run();
+      void this.#send();
     });
     this.#line.addEventListener("keydown", (event) => {
       if (event.key === "ArrowUp") this.#line.value = this.#lastLine;
     });
-    this.element = make("div", { className: "console" }, form, this.#entries);
+    this.element = make("div", { className: "console" }, isLive ? "" : make("p", {}, make("b", {}, "Ask a node"), " at ", when), form, this.#entries);
+    put(when, "textContent", clock(moment.time));
+    moment.whenChanged((changed) => {
+      if (!isLive) put(when, "textContent", clock(moment.time));
+      if (!isLive && changed.has("eyes") && moment.eyes !== WORLD) this.#node.value = run.nodes[moment.eyes].port;
+    });
+    this.offerNodes();
   }
 
-  /**
-   * @param {string[]} names all nodes; new ones are at the end
-   * @param {string | undefined} running a node that is up, which is selected at first
-   */
-  offer(names, running) {
+  /** Adds the nodes that have joined. At first, one that is up is selected. */
+  offerNodes() {
+    const { nodes } = this.#run;
     const isFirst = this.#node.length === 0;
-    this.#node.append(...names.slice(this.#node.length).map((name) => this.#dom.make("option", {}, name)));
-    if (isFirst && running) this.#node.value = running;
+    this.#node.append(...nodes.slice(this.#node.length).map(({ name, port }) => make("option", { value: port }, name)));
+    const time = this.#run.kind === "live" ? this.#run.end : this.#moment.time;
+    const running = isFirst && nodes.find(({ number }) => this.#run.selfAt(number, time)?.condition === "up");
+    if (running) this.#node.value = running.port;
   }
 
   #clear() {
     this.#entries.replaceChildren();
-    this.#picture.overlay.replaceChildren();
+    this.#picture.showRoute([]);
   }
 
-  async #run() {
-    const { make } = this.#dom;
+  async #send() {
+    const isLive = this.#run.kind === "live";
+    if (!isLive) this.#moment.stop();
     const line = (this.#lastLine = this.#line.value);
+    const time = Math.max(this.#moment.time, this.#run.begin);
     const note = make("span", { className: "hint" }, "waiting …");
-    const entry = make("li", {}, make("code", {}, line), " ", note);
+    const entry = make("li", {}, isLive ? "" : make("time", {}, `${clock(time)} `), make("code", {}, line), " ", note);
     this.#line.value = "";
     this.#entries.prepend(entry);
     this.#entries.children[MAX_ENTRIES]?.remove();
     this.#entries.scrollTop = 0;
-    this.#picture.overlay.replaceChildren();
+    this.#picture.showRoute([]);
+    const fields = [["line", line], ["from", String(this.#run.number ?? 0)], ["at", String(time)]];
     try {
-      const { slot, steps } = await this.#server.post("/console", [["line", line], ["node", this.#node.value]]);
+      const { slot, steps, fault } = /** @type {Route} */ (await this.#server.post("/console", [...fields, ["node", this.#node.value]]));
       note.textContent = slot === null ? "" : `slot ${slot}`;
       entry.append(...steps.map(({ node, asking, text }) => make("div", {}, make("b", {}, asking ? `${node}, after ASKING` : node), make("pre", {}, text))));
-      if (entry === this.#entries.firstChild) this.#picture.overlay.append(...steps.map((step, index) => this.#draw(step, steps[index + 1], index)));
+      const branch = () => this.#branch([...fields, ["node", steps[steps.length - 1].node]], time, note);
+      if (fault) entry.append(make("p", { className: "hint" }, "Asking does not change the run. ", make("button", { type: "button", onclick: branch }, "Branch it with this command")));
+      if (entry === this.#entries.firstChild) this.#picture.showRoute(steps);
     } catch (error) {
-      note.className = "refused";
-      note.textContent = error instanceof Error ? error.message : String(error);
+      showError(error, note);
     }
   }
 
   /**
-   * Marks the node that was asked with its answer, and draws an arrow to the node that it redirected to.
-   *
-   * @param {Step} step
-   * @param {Step | undefined} next
-   * @param {number} index
+   * @param {string[][]} fields
+   * @param {number} time
+   * @param {HTMLElement} note
    */
-  #draw(step, next, index) {
-    const { svg } = this.#dom;
-    const { x, y, radius } = this.#picture.placeOf(step.node);
-    const group = svg("g", { class: REDIRECTS.includes(step.kind) ? "redirect" : "final", transform: `translate(${x} ${y})` }, svg("circle", { r: radius + 4 }));
-    if (next && next.node !== step.node) {
-      const target = this.#picture.placeOf(next.node);
-      const tip = Math.hypot(target.x - x, target.y - y) - radius - 7;
-      const degrees = (Math.atan2(target.y - y, target.x - x) * 180) / Math.PI;
-      group.append(svg("path", { d: `M${radius + 4} 0H${tip}m-10 -6l10 6l-10 6`, transform: `rotate(${degrees})` }));
+  async #branch(fields, time, note) {
+    try {
+      const { see } = /** @type {{see: string}} */ (await this.#server.post("/branch", fields));
+      location.assign(`${see}#t=${(time / 1000).toFixed(6)}`);
+    } catch (error) {
+      showError(error, note);
     }
-    group.append(svg("text", { y: -radius - 10, "text-anchor": "middle", "font-size": 15, class: "says" }, `${index + 1}. ${step.kind}`));
-    return group;
   }
+}
+
+/**
+ * @param {unknown} error
+ * @param {HTMLElement} note
+ */
+function showError(error, note) {
+  note.className = "refused";
+  note.textContent = error instanceof Error ? error.message : String(error);
 }

@@ -48,16 +48,16 @@ export class Groups {
   messagesWithin(from, to) {
     if (this.rows.length === this.#run.nodes.length) return this.#run.messagesWithin(from, to);
     this.#messages ??= this.#together(this.#run.messagesWithin(0, this.#run.end));
-    const first = lastUpTo(this.#messages, from - 1, 1) + 1;
-    return this.#messages.slice(first, lastUpTo(this.#messages, to, 1) + 1);
+    const first = lastUpTo(this.#messages, from - 1, "sent") + 1;
+    return this.#messages.slice(first, lastUpTo(this.#messages, to, "sent") + 1);
   }
 
   #together(messages) {
     const seen = new Set();
-    return messages.filter(([source, sent, target, , text]) => {
+    return messages.filter(({ from: source, sent, to: target, content }) => {
       const [from, to] = [this.rowOf[source], this.rowOf[target]];
       if (from === to) return false;
-      return seen.size < seen.add(`${Math.floor(sent)} ${from} ${to} ${text.split(" ", 1)[0]}`).size;
+      return seen.size < seen.add(`${Math.floor(sent)} ${from} ${to} ${content.kind}`).size;
     });
   }
 

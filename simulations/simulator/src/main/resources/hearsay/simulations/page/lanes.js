@@ -3,13 +3,13 @@
 // Of many nodes those share a lane to which the same happened (groups.js), and only lanes are drawn that are seen: the
 // canvas stays where it is while they scroll.
 
-import { drawPeriods, periodsOf } from "hearsay/activities";
+import { drawPeriods, unreadyPeriodsOf } from "hearsay/activities";
 import { GUTTER, MARGIN, clock, prepare, ticks, toTime, toX } from "hearsay/axis";
 import { make, set } from "hearsay/dom";
 import { Groups } from "hearsay/groups";
 import { drawMark, kindOf, saysWhy, weightOf } from "hearsay/marks";
 import { isOff, lastUpTo } from "hearsay/run";
-import { colours, epochColour, textOn } from "hearsay/theme";
+import { colours, shardColour, textOn } from "hearsay/theme";
 import { hideTip, showTip } from "hearsay/tip";
 
 const TOP = 22;
@@ -110,7 +110,7 @@ export class Lanes {
       const event = events[this.#taken];
       for (const node of this.#concerned(event)) this.#eventsOf[node]?.push([event.time, event]);
     }
-    this.#periodsOf = this.#eventsOf.map((rows) => periodsOf(rows.map(([, event]) => event), this.#run.end));
+    this.#periodsOf = this.#eventsOf.map((rows) => unreadyPeriodsOf(rows.map(([, event]) => event)));
     this.#groups.sort();
   }
 
@@ -252,7 +252,7 @@ export class Lanes {
       at = next;
     }
     const lane = { x: (time) => this.#x(time), left: GUTTER, right: this.#width - MARGIN, top, height: high };
-    drawPeriods(draw, this.#periodsOf[node], lane, colours);
+    drawPeriods(draw, [...this.#run.periods.filter((period) => period.node === node), ...this.#periodsOf[node]], this.#run.end, lane, colours);
     this.#drawRefusals(draw, node, top);
     this.#drawCuts(draw, node, top, high);
   }
@@ -271,7 +271,7 @@ export class Lanes {
   }
 
   #drawPiece(draw, node, state, left, top, wide, high) {
-    const colour = epochColour(this.#run, state.epoch);
+    const colour = shardColour(state.shard);
     const isMaster = state.role === "master" && this.#run.nodes[node].kind !== "sentinel";
     const isDown = isOff(state);
     draw.globalAlpha = isDown ? 1 : isMaster ? 1 : 0.26;
@@ -322,8 +322,8 @@ export class Lanes {
   // In three strokes, one for each colour.
   #drawMessages(draw, height) {
     const { from, to } = this.#moment;
-    const seen = this.#groups.messagesWithin(from, to).map(([source, sent, target, arrived, text]) => {
-      return { x1: this.#x(sent), y1: this.#y(source), x2: this.#x(arrived), y2: this.#y(target), colour: colourOf(text) };
+    const seen = this.#groups.messagesWithin(from, to).map(({ from: source, sent, to: target, arrived, content }) => {
+      return { x1: this.#x(sent), y1: this.#y(source), x2: this.#x(arrived), y2: this.#y(target), colour: colourOf(content.kind) };
     });
     const inView = seen.filter(({ y1, y2 }) => y1 !== y2 && Math.max(y1, y2) > TOP && Math.min(y1, y2) < height);
     const lines = inView.length > MOST_ARROWS ? together(inView) : inView;
@@ -470,9 +470,9 @@ function clip(draw, left, top, width, height) {
   draw.clip();
 }
 
-function colourOf(message) {
-  if (message.startsWith("FAIL ")) return colours.bad;
-  return message.startsWith("FAILOVER") ? colours.accent : colours.muted;
+function colourOf(kind) {
+  if (kind === "fail") return colours.bad;
+  return kind.startsWith("vote") ? colours.accent : colours.muted;
 }
 
 // One line for all that were sent in the same column of pixels: as far up and down as any of them reaches.
@@ -498,7 +498,7 @@ function addTip(draw, { x2, y1, y2 }) {
 }
 
 function looksLike(one, other) {
-  return ["condition", "role", "master", "epoch"].every((name) => one[name] === other[name]);
+  return ["condition", "role", "master", "epoch", "shard"].every((name) => one[name] === other[name]);
 }
 
 function stripes(draw, left, top, wide, high) {

@@ -3,8 +3,7 @@
 import { clock, lasting } from "hearsay/axis";
 import { ClientFaults } from "hearsay/clientfaults";
 import { Console } from "hearsay/console";
-import { make, svg } from "hearsay/dom";
-import { Members } from "hearsay/members";
+import { make } from "hearsay/dom";
 import { Orders } from "hearsay/orders";
 import { sayHowItIs } from "hearsay/probe";
 
@@ -51,7 +50,6 @@ export class Live {
   #moment;
   #orders;
   #console;
-  #members = new Members();
   #earlierFault;
   #logs = make("p", { className: "hint" });
   #follow = make("button", { type: "button", className: "go", onclick: () => this.follow() }, "Now");
@@ -61,10 +59,10 @@ export class Live {
     this.#run = run;
     this.#moment = moment;
     this.#orders = new Orders(run, moment, server, box);
-    this.#console = new Console(server, { make, svg }, picture);
+    this.#console = new Console(run, moment, server, picture);
     this.#earlierFault = run.troubles().at(-1);
     box.querySelector(".whatif").before(this.#console.element);
-    box.append(this.#members.element, new ClientFaults(server).element);
+    box.append(new ClientFaults(server).element);
     document.body.classList.add("live");
     document.getElementById("events").append(this.#logs);
     document.getElementById("transport").prepend(this.#follow);
@@ -77,10 +75,8 @@ export class Live {
     this.#keepUp();
   }
 
-  hear({ orders, silentLogs, load, akka, openSlots }) {
-    const { nodes, end } = this.#run;
-    this.#console.offer(nodes.map(({ name }) => name), nodes.find(({ number }) => this.#run.selfAt(number, end)?.condition === "up")?.name);
-    this.#members.show(akka.members);
+  hear({ orders, silentLogs, load, openSlots }) {
+    this.#console.offerNodes();
     this.#orders.showOpenSlots(openSlots);
     this.#orders.hear(orders);
     this.#orders.hearLoad(load);

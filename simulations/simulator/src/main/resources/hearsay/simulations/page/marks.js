@@ -1,6 +1,7 @@
 // How each kind of event looks on the timeline, and what it means to somebody who has never heard of it.
 
-import { colours, epochColour } from "hearsay/theme";
+import { STATES } from "hearsay/activities";
+import { colours, shardColour } from "hearsay/theme";
 
 const cross = (draw, x, y, r) => {
   draw.moveTo(x - r, y - r);
@@ -49,6 +50,11 @@ const KINDS = {
   promoted: { shape: star, colour: "accent", says: "becomes the primary", means: "The managed service has moved the primary address to this node." },
   suspects: { shape: polygon([0, -1.1], [1.1, 0.9], [-1.1, 0.9]), colour: "doubt", edge: "ink", says: "suspects a node (PFAIL)", means: "It has not answered within the node timeout. That is one node's opinion, and changes nothing yet." },
   failed: { shape: polygon([0, -1.2], [1.2, 0], [0, 1.2], [-1.2, 0]), colour: "bad", says: "declares a node failed (FAIL)", means: "A majority of the masters suspects it: now its replica may take its place." },
+  sdown: { shape: polygon([0, -1.1], [1.1, 0.9], [-1.1, 0.9]), colour: "doubt", edge: "ink", says: "finds an instance down (SDOWN)", means: "It has had no valid reply within down-after. That is one Sentinel's opinion." },
+  odown: { shape: polygon([0, -1.2], [1.2, 0], [0, 1.2], [-1.2, 0]), colour: "bad", says: "has a quorum (ODOWN)", means: "Enough Sentinels find the master down: now one of them may stand for election." },
+  leads: { shape: circle, colour: "accent", says: "leads the failover", means: "A majority of the Sentinels has elected it. It chooses the replica to promote." },
+  orders: { shape: polygon([-1, -0.8], [0.2, -0.8], [1, 0], [0.2, 0.8], [-1, 0.8]), colour: "accent", says: "sends REPLICAOF", means: "The Sentinel promotes a replica, or points a node to the new master." },
+  promotion: { shape: star, colour: "accent", says: "becomes the master", means: "A replica has become a master." },
   unreachable: { shape: polygon([-1, -1], [1, -1], [1, 1], [-1, 1]), line: true, colour: "ink", says: "Akka finds a JVM unreachable", means: "Akka's failure detector misses that JVM's heartbeats. Only Redis' own failure detection leads to a failover." },
   asks: { shape: circle, line: true, colour: "accent", says: "asks for votes", means: "A replica wants to replace its master. Each master has one vote in each epoch." },
   votes: { shape: tick, line: true, colour: "accent", says: "votes", means: "A master agrees that this replica becomes the master." },
@@ -78,14 +84,15 @@ const OF_WORDS = {
   partition: "apart", fault: "apart", heal: "heals", "client-fault": "hit", promoted: "promoted",
   suspects: "suspects", "akka-unreachable": "unreachable", failed: "failed",
   "asks-for-votes": "asks", votes: "votes", "sentinel-votes": "votes", "refuses-vote": "denies", waits: "stalls", "lacks-votes": "stalls", "gives-up": "stalls",
-  elected: "elected", takeover: "elected", "sentinel-elected": "asks", "sentinel-sees-promotion": "elected",
+  elected: "elected", takeover: "elected", "becomes-master": "promotion",
+  sdown: "sdown", odown: "odown", "sentinel-elected": "leads", "sentinel-orders-promotion": "orders", repoints: "orders", demotes: "orders", "sentinel-gives-up": "stalls",
   "probe-failed": "probe", "probe-kill": "probeKill", "grace-period-over": "probeKill", "pod-deleted": "deleted", "back-off": "held", "eviction-refused": "held", "pod-ready": "ready",
   "state-fail": "refuses", "state-ok": "serves", "broken-law": "broken",
   "migration-success": "migrated", "migration-failed": "unmigrated", "migration-cancelled": "unmigrated",
 };
 
 // What matters most is drawn last, over the rest.
-const ORDER = ["other", "migrates", "migrated", "unmigrated", "probe", "held", "ready", "serves", "refuses", "unreachable", "suspects", "asks", "votes", "stalls", "denies", "heals", "starts", "joins", "leaves", "failed", "apart", "hit", "paused", "elected", "promoted", "killed", "deleted", "probeKill", "broken"];
+const ORDER = ["other", "migrates", "migrated", "unmigrated", "probe", "held", "ready", "serves", "refuses", "unreachable", "orders", "promotion", "sdown", "suspects", "asks", "votes", "stalls", "denies", "heals", "starts", "joins", "leaves", "odown", "leads", "failed", "apart", "hit", "paused", "elected", "promoted", "killed", "deleted", "probeKill", "broken"];
 
 export const kindOf = (word) => OF_WORDS[word] ?? (word.startsWith("migration-") ? "migrates" : "other");
 
@@ -144,23 +151,22 @@ function colourEntries(run) {
   const states = run.selvesOf.flatMap((rows) => rows.map(([, state]) => state));
   const isRunning = (state) => state.condition === "up" || state.condition === "paused";
   const has = (word) => run.events.some((event) => event.word === word && event.time >= run.begin);
-  const epochs = [...new Set(states.filter((state) => isRunning(state) && state.role === "master").map((state) => epochColour(run, state.epoch)))];
-  const messages = run.messagesWithin(run.begin, run.end).map(([, , , , text]) => text);
+  const shardColours = [...new Set(states.filter((state) => isRunning(state) && state.role === "master").map((state) => shardColour(state.shard)))];
+  const messages = run.messagesWithin(run.begin, run.end).map(({ content }) => content.kind);
   const shards = run.shards ?? [];
   return [
-    [epochs.length, swatch(epochs), "master (a colour for each epoch)", "A failover starts a new epoch, so it shows as a change of colour."],
-    [states.some((state) => isRunning(state) && state.role === "replica"), swatch(epochs, 0.26), "replica", "A replica has a pale shade of its epoch's colour."],
+    [shardColours.length, swatch(shardColours), "master (a colour for each shard)", "A shard keeps its colour when another node becomes its master."],
+    [states.some((state) => isRunning(state) && state.role === "replica"), swatch(shardColours, 0.26), "replica", "A replica has a pale shade of its shard's colour."],
     [run.nodes.some((node) => node.kind === "sentinel"), swatch([colours.muted], 0.26), "Sentinel", "A running Sentinel."],
     [!states.every(isRunning), swatch([colours.faint]), "down", "The process is not running, or has left the cluster."],
     [states.some((state) => state.condition === "paused"), hatched, "while paused", "The process exists, but does not run."],
     [states.some((state) => isRunning(state) && !state.serves), line(colours.bad), "refuses clients", "Above a lane: the node answers clients with an error."],
     [run.cutOf.some((cuts) => cuts.length), dashed((draw) => draw.rect(1, 3, 14, 10)), "partitioned", "The node is cut off from other nodes."],
-    [has("syncing"), swatch([colours.accent], 0.12), "syncing", "The replica receives a full copy of its master's data."],
-    [has("loading"), swatch([colours.doubt], 0.45), "loading", "The node loads its data, and answers -LOADING."],
+    ...Object.entries(STATES).map(([state, { label, colour, alpha, means }]) => [run.periods.some((period) => period.state === state), swatch([colours[colour]], alpha), label, means]),
     [has("pod-unready"), line(colours.doubt), "pod not ready", "Below a lane: Kubernetes counts the pod as unavailable."],
-    [messages.some((text) => text.startsWith("FAIL ")), line(colours.bad, 0.75), "FAIL message", "An arrow between lanes: a node announces that another has failed."],
-    [messages.some((text) => text.startsWith("FAILOVER")), line(colours.accent, 0.75), "election message", "An arrow between lanes: a request for a vote, or a vote."],
-    [messages.some((text) => !/^FAIL( |OVER)/.test(text)), line(colours.muted, 0.35), "other message", "An arrow between lanes: any other message that led to a decision."],
+    [messages.includes("fail"), line(colours.bad, 0.75), "FAIL message", "An arrow between lanes: a node announces that another has failed."],
+    [messages.some((kind) => kind.startsWith("vote")), line(colours.accent, 0.75), "election message", "An arrow between lanes: a request for a vote, or a vote."],
+    [messages.some((kind) => !/^(fail|vote)/.test(kind)), line(colours.muted, 0.35), "other message", "An arrow between lanes: a heartbeat with news, or any other message that led to a decision."],
     [shards.length, swatch([colours.good], 0.55), "clients served", "The shard answers its clients."],
     [shards.some((shard) => shard.stuck.some(Boolean)), swatch([colours.doubt]), "some clients wait", "Some requests to the shard get no answer."],
     [shards.some((shard) => shard.outages?.length), swatch([colours.bad]), "outage", "The shard serves no request."],
@@ -175,8 +181,8 @@ function colourEntries(run) {
 export function legend(run, box, onlyIfChanged = false) {
   const present = new Set(run.events.filter((event) => event.time >= run.begin).map((event) => kindOf(event.word)));
   const marks = Object.entries(KINDS).map(([kind, mark]) => [present.has(kind), (draw) => drawMark(draw, kind, 8, 8, 5), mark.says, mark.means]);
-  const entries = [...colourEntries(run), ...marks].filter(([isUsed]) => isUsed);
-  const content = `${run.epochs.size} ${entries.map(([, , says]) => says)}`;
+  const entries = [...new Map([...colourEntries(run), ...marks].filter(([isUsed]) => isUsed).map((entry) => [entry[2], entry])).values()];
+  const content = `${run.shardCount} ${entries.map(([, , says]) => says)}`;
   if (onlyIfChanged && box.dataset.content === content) return;
   box.dataset.content = content;
   box.replaceChildren();

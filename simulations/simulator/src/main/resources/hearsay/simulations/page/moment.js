@@ -35,6 +35,8 @@ export class Moment {
 
     // What was shown so many milliseconds ago, while time passes; see play.js.
     this.before = () => this.time - 1;
+    // Stops the time where it is; see play.js.
+    this.stop = () => {};
     // A recovery shows only over the whole time of the load.
     [this.from, this.to] = run.loads ? [run.begin, endOfLoad(run.loads, run.clients) ?? run.end] : run.telling();
     this.time = run.troubles()[0]?.time ?? run.begin;

@@ -20,7 +20,7 @@ export class Pace {
     const times = [run.begin, run.end];
     for (const { time, word } of run.events) if (weightOf(word) > 0) times.push(time);
     for (const [time, , word] of run.original?.events ?? []) if (weightOf(word) > 0) times.push(time);
-    for (const [, sent, , arrived] of run.messagesWithin(run.begin, run.end)) times.push(sent, arrived);
+    for (const { sent, arrived } of run.messages.notable) times.push(sent, arrived);
     const sorted = Float64Array.from(times.filter((time) => time >= run.begin && time <= run.end)).sort();
     let watched = 0;
     let before = run.begin;

@@ -1,10 +1,10 @@
 // The page: reads its data, and shows it.
 
 import { showAnswer, showFoot } from "hearsay/answer";
-import { forgetWidths, toX, widthOf } from "hearsay/axis";
+import { countFrom, forgetWidths, toX, widthOf } from "hearsay/axis";
 import { Beliefs } from "hearsay/beliefs";
 import { Charts, chartsOfQuestion } from "hearsay/charts";
-import { Cluster } from "hearsay/cluster";
+import { Console } from "hearsay/console";
 import { Curves } from "hearsay/curves";
 import { Events } from "hearsay/events";
 import { Lanes } from "hearsay/lanes";
@@ -14,6 +14,7 @@ import { legend } from "hearsay/marks";
 import { Moment } from "hearsay/moment";
 import { Overview } from "hearsay/overview";
 import { showPair } from "hearsay/pair";
+import { Picture } from "hearsay/picture";
 import { Player } from "hearsay/play";
 import { chartsOfMasters, takeIn } from "hearsay/probe";
 import { Rules } from "hearsay/rules";
@@ -63,6 +64,7 @@ function show(data) {
   box("loading")?.remove();
   // The times of logs are shown as they were written, whatever the browser's time zone.
   if (data.logStart) data.wall = data.logStart + new Date(data.logStart).getTimezoneOffset() * 60000;
+  countFrom(data.origin ?? 0);
   const run = new Run(data);
   if (data.probe) takeIn(run, data.probe);
   const moment = new Moment(run);
@@ -70,11 +72,12 @@ function show(data) {
   const toggleTheme = beginTheme(() => redraw.forEach((draw) => draw()));
   const overview = new Overview(run, moment, box("overview"));
   const pictures = picturesOf(run, moment, data);
-  const cluster = new Cluster(run, moment, box("cluster"));
+  const cluster = new Picture(run, moment, box("cluster"));
   const events = new Events(run, moment, box("events"));
   const beliefs = new Beliefs(run, moment, box("beliefs"));
   const server = new Server(data);
   const live = data.kind === "live" ? new Live(run, moment, server, box("cluster"), cluster) : null;
+  if (!live && data.palette) box("cluster").append(new Console(run, moment, server, cluster).element);
   if (!live) new WhatIf(run, moment, server, box("cluster"));
   const parts = [overview, ...pictures, cluster, beliefs];
   new Player(run, moment, events, box("transport"));
@@ -106,10 +109,11 @@ function show(data) {
   }).observe(box("stack"));
   live?.hear(data);
   return (more) => {
-    const newcomers = String([...run.newcomers()]);
+    const placing = () => JSON.stringify([[...run.newcomers()], run.jvms?.map(({ nodes }) => nodes), run.ownersAt(run.end).length > 0]);
+    const placed = placing();
     const hadEvents = run.events.length;
     run.add(more);
-    if (String([...run.newcomers()]) !== newcomers) cluster.build();
+    if (placing() !== placed) cluster.build();
     if (run.events.length !== hadEvents) events.choose();
     if (more.probe) takeIn(run, more.probe);
     legend(run, box("legend"), true);

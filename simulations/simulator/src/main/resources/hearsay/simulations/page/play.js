@@ -29,6 +29,10 @@ export class Player {
     if (!isLive) this.#speed.append(make("option", { value: SUITED, selected: true }, "automatic"));
     for (const speed of SPEEDS) this.#speed.append(make("option", { value: speed, selected: isLive && speed === 1 }, `${speed} ×`));
     moment.before = (millis) => (moment.playing ? this.#after(-millis) : moment.time - 1);
+    moment.stop = () => {
+      if (moment.playing) this.toggle();
+      if (moment.follows) moment.show(moment.from, moment.to);
+    };
     const button = (text, title, onclick) => make("button", { type: "button", title, "aria-label": title, onclick }, text);
     box.append(
       button("‹ Event", "Previous event (←)", () => events.step(-1)),
@@ -62,6 +66,7 @@ export class Player {
     if (moment.playing && moment.time >= this.#run.end) moment.goTo(this.#run.begin);
     this.#last = performance.now();
     if (moment.playing) requestAnimationFrame((now) => this.#pass(now));
+    else moment.refresh();
     this.#tell();
   }
 

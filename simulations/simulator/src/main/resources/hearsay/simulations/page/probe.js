@@ -1,8 +1,9 @@
 // What clients notice of a live cluster, which the server tells in parts of half a second. The last parts come
 // again, since an answer may belong to one that was told.
 
+import { chartsOfRedirects } from "hearsay/redirects";
 import { isOff } from "hearsay/run";
-import { colours, epochColour } from "hearsay/theme";
+import { colours, shardColour } from "hearsay/theme";
 
 const MOST_LINES = 8;
 const SAME_FAILURE_MS = 1000;
@@ -18,6 +19,7 @@ export function takeIn(run, { every, from, first, shards, nodes, lost }) {
     const mine = (run.shards[i] ??= { name: shard.name, done: [], stuck: [] });
     put(shard.done, mine.done);
     put(shard.stuck, mine.stuck);
+    mine.name = shard.name;
     mine.outages = shard.outages;
     mine.isOut = shard.isOut;
   });
@@ -30,6 +32,10 @@ export function takeIn(run, { every, from, first, shards, nodes, lost }) {
   for (let at = first; at < first + count; at++) {
     run.clients.done[at] = 0;
     for (const { done } of run.served.values()) run.clients.done[at] += done[at] ?? 0;
+  }
+  for (const [code, more] of Object.entries(run.recording?.newRedirects ?? {})) {
+    const counts = ((run.redirects ??= {})[code] ??= []);
+    counts[first + count] = (counts[first + count] ?? 0) + more;
   }
   for (const [time, node, text] of lost) run.lost.push([time, run.numberOf(node), text]);
 }
@@ -47,6 +53,7 @@ export function chartsOfMasters(run) {
     charts: [
       { title: "operations per second", lines: lines(({ done }) => even(done).map((count) => count && count * perSecond)) },
       { title: "maximum latency in ms", isLog: true, lines: lines(({ longest }) => even(longest)) },
+      ...chartsOfRedirects(run.redirects, times, run.clients.every),
     ],
   };
 }
@@ -54,7 +61,7 @@ export function chartsOfMasters(run) {
 function colourOf(run, name) {
   const rows = run.selvesOf[run.numberOf(name)] ?? [];
   const ruling = rows.findLast(([, self]) => self.role === "master");
-  return ruling ? epochColour(run, ruling[1].epoch) : colours.muted;
+  return ruling ? shardColour(ruling[1].shard) : colours.muted;
 }
 
 const named = (shard) => (shard.name === "0-16383" ? "Keys" : `Keys in slots ${shard.name}`);
@@ -83,7 +90,7 @@ function longestOfLastFailure(shards) {
 
 // How it is now, in sentences for somebody who has just opened the page.
 export function sayHowItIs(run, { clock, lasting }) {
-  const shards = run.shards ?? [];
+  const shards = (run.shards ?? []).filter(({ name }) => name);
   if (shards.length === 0) return [];
   const out = shards.filter((shard) => shard.isOut && shard.outages.length);
   const waited = Math.max(0, ...out.map((shard) => shard.outages.at(-1)[1] - shard.outages.at(-1)[0]));

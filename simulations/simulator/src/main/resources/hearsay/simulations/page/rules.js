@@ -138,7 +138,7 @@ function ruleBody({ name, rule, results }) {
     buttons.forEach((button, i) => button.setAttribute("aria-expanded", String(results[i] === shown)));
     const diagram = make("div");
     content.replaceChildren(make("pre", {}, [cell.comparison?.reason, cell.detail, cell.evidence?.text].filter(Boolean).join("\n")), make("code", {}, cell.command), diagram);
-    if (cell.diagram) showSteps(await unpack(cell.diagram), diagram);
+    if (cell.diagram) showSteps(/** @type {import("hearsay/steps").Steps} */ (await unpack(cell.diagram)), diagram);
   };
   const buttons = results.map((cell) => resultButton(cell, () => toggle(cell)));
   const cells = buttons.map((button) => make("td", {}, button));

@@ -2,11 +2,9 @@
 // Times are milliseconds since the world began. A node is its place in `nodes`; WORLD is no node.
 
 import { PLATFORM_EVENTS } from "hearsay/activities";
+import { CLIENT, Messages } from "hearsay/messages";
 
 export const WORLD = -1;
-
-// Where a message has the time at which it was sent.
-const SENT = 1;
 
 // Whether a node's process was ended, or the node has left the cluster.
 export const isOff = ({ condition }) => condition === "down" || condition === "removed";
@@ -37,9 +35,9 @@ export class Run {
   #believedOf = new Map();
   #cuts = [];
 
-  // By when they were sent, and how long the slowest one took.
-  #messages = [];
-  #slowest = 0;
+  // The shard that each node belongs to by now.
+  #shardOf = [];
+  #holdingsOf = [];
 
   constructor(data) {
     Object.assign(this, data);
@@ -50,7 +48,9 @@ export class Run {
     this.lagsOf = [];
     this.cutOf = [];
     this.beliefsOf = new Map();
-    this.epochs = new Map(); // each with its place in the order of their appearance
+    this.messages = new Messages();
+    this.periods = [];
+    this.shardCount = 0;
     this.begin ??= 0;
     this.end ??= 0;
     this.add(data);
@@ -63,6 +63,7 @@ export class Run {
       this.selvesOf.push([]);
       this.lagsOf.push([]);
       this.cutOf.push([]);
+      this.#holdingsOf.push([]);
     }
     for (const state of more.states ?? []) this.states.push(state);
     for (const row of more.selves ?? []) this.#addSelf(row);
@@ -79,15 +80,26 @@ export class Run {
     }
     for (const row of more.events ?? []) this.#addEvent(row);
     this.#cuts.sort((a, b) => a[0] - b[0]);
-    if (more.arrows?.length) this.#addMessages(more.arrows);
+    for (const [time, node, keyCount, open] of more.holdings ?? [])
+      this.#holdingsOf[node].push([time, { keyCount, openSlots: open.map(([slots, peer, imports]) => ({ slots, peer, isImport: imports === 1 })) }]);
+    if (more.periods) this.periods = more.periods.map(([from, until, node, state, text]) => ({ from, until: until ?? Infinity, node, state, text }));
+    this.messages.add(more);
+    this.recording = more.recording ?? this.recording;
+    this.jvms = more.jvms ?? this.jvms;
     if (more.end !== undefined) this.end = more.end;
   }
 
   #addSelf(row) {
     const [time, node, condition, role, master, epoch, currentEpoch, serves] = row;
     this.#selves.push(row);
-    this.selvesOf[node].push([time, { condition, role, master, epoch, currentEpoch, serves: serves === 1 }]);
-    if (role === "master" && epoch > 0 && !this.epochs.has(epoch)) this.epochs.set(epoch, this.epochs.size);
+    const shard = this.#shardNow(node, role === "replica" ? master : node);
+    this.selvesOf[node].push([time, { condition, role, master, epoch, currentEpoch, shard, serves: serves === 1 }]);
+  }
+
+  // A replica belongs to the shard of its master, and keeps that shard when it is promoted.
+  #shardNow(node, master) {
+    if (master !== WORLD) this.#shardOf[node] = this.#shardOf[master] ??= this.shardCount++;
+    return this.#shardOf[node];
   }
 
   #addEvent([time, node, word, text, more]) {
@@ -102,21 +114,20 @@ export class Run {
     }
   }
 
-  // Those between two nodes; what clients say is not shown.
-  #addMessages(rows) {
-    for (const row of rows) {
-      const [from, sent, to, arrived] = row;
-      if (from < 0 || to < 0) continue;
-      this.#messages.push(row);
-      this.#slowest = Math.max(this.#slowest, arrived - sent);
-    }
-    this.#messages.sort((a, b) => a[SENT] - b[SENT]);
+  // The messages with news that went from node to node between two moments, in the order in which they were sent.
+  messagesWithin(from, to) {
+    return this.messages.notableWithin(from, to).filter((message) => message.from >= 0 && message.to >= 0 && !message.isLost);
   }
 
-  // What was on its way between two moments, in the order in which it was sent.
-  messagesWithin(from, to) {
-    const first = lastUpTo(this.#messages, from - this.#slowest - 1, SENT) + 1;
-    return this.#messages.slice(first, lastUpTo(this.#messages, to, SENT) + 1).filter(([, , , arrived]) => arrived >= from);
+  // The keys and the open slots of a node at that time, undefined if they are unknown.
+  holdingsAt(node, time) {
+    const rows = this.#holdingsOf[node];
+    return rows[lastUpTo(rows, time)]?.[1];
+  }
+
+  // The states of the timeline that hold at that time.
+  periodsAt(time) {
+    return this.periods.filter(({ from, until }) => from <= time && time < until);
   }
 
   // The nodes that joined later than the first ones, each with whom it follows now.
@@ -137,7 +148,7 @@ export class Run {
   }
 
   nameOf(node) {
-    return this.nodes[node]?.name ?? "the world";
+    return this.nodes[node]?.name ?? (node === CLIENT ? "a client" : "the world");
   }
 
   // What a node is at that time, null before it was first seen.

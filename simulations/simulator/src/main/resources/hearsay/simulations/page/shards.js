@@ -33,7 +33,7 @@ export class Shards {
   }
 
   draw() {
-    if (this.#until !== this.#run.end) this.#strips = this.#run.withoutMaster?.slice(0, MOST_STRIPS) ?? stripsOf(this.#run.shards ?? []);
+    if (this.#until !== this.#run.end) this.#strips = this.#run.withoutMaster?.slice(0, MOST_STRIPS) ?? stripsOf((this.#run.shards ?? []).filter(({ name }) => name));
     this.#until = this.#run.end;
     const count = this.#strips.length;
     const hasLost = this.#run.lost?.length > 0;

@@ -1,5 +1,6 @@
 // The steps of a run as a sequence diagram: one row for each step, message and event.
 
+import { clock } from "hearsay/axis";
 import { make } from "hearsay/dom";
 
 /** @typedef {{ line: number, text: string, status: string, isAction: boolean, t: number, detail: string }} StepResult */
@@ -28,7 +29,7 @@ export function showSteps({ nodes, results, trace }, box) {
   const heads = make("div", { className: "lifelines heads" }, ...nodes.map((node) => make("b", {}, String(node))));
   const diagram = make("div", { className: "sequence" }, heads, ...rows);
   diagram.style.setProperty("--nodes", String(Math.max(1, nodes.length)));
-  const hint = "Click a message or an event to see its fields. Dashed messages were held. Routine heartbeats are left out.";
+  const hint = "Click a message or an event to see its fields. Dashed messages were held. Heartbeats without news are left out.";
   box.hidden = false;
   const failed = results.find(({ status }) => status === "failed" || status === "undecided");
   const jump = () => diagram.querySelector(".failed, .undecided")?.scrollIntoView({ block: "end" });
@@ -46,7 +47,7 @@ function labelOf(name, fields, isMessage) {
   // In a message or a view, "master" is only one of many fields.
   const subjects = isMessage || name === "view" ? ["about"] : ["about", "candidate", "leader", "master"];
   const subject = subjects.map((field) => fields[field]).find(Boolean);
-  return subject ? `${name}: ${subject}` : name;
+  return subject || fields["news"] ? `${name}: ${subject ?? fields["news"]}` : name;
 }
 
 /** @param {StepResult} result */
@@ -70,6 +71,6 @@ function occurrenceRow({ t, name, from, to, fields }, nodes) {
   label.style.gridColumn = to ? `${2 * Math.min(start, end) + 2} / ${2 * Math.max(start, end) + 2}` : `${2 * start + 1} / span 2`;
   const heading = to ? `${name} from ${from} to ${to}` : `${name} on ${from}`;
   const lines = Object.entries(fields).map(([field, value]) => `${field} = ${value}`);
-  const summary = make("summary", { className: "lifelines", title: heading }, make("time", {}, `${(t / 1000).toFixed(3)} s`), label);
+  const summary = make("summary", { className: "lifelines", title: heading }, make("time", {}, clock(t)), label);
   return make("details", {}, summary, make("pre", {}, [heading, ...lines].join("\n")));
 }

@@ -1,7 +1,7 @@
-// Colours, light and dark. An epoch has a colour: that of the master which was elected in it, in pale that of its
+// Colours, light and dark. A shard has a colour: that of its master, in pale that of its
 // replicas. These hues (Okabe and Ito) are told apart by people who see red and green alike; red stays for what fails.
 
-const EPOCHS = {
+const SHARDS = {
   light: ["#0072b2", "#e69f00", "#009e73", "#cc79a7", "#56b4e9", "#7a5ea8", "#8c6d31", "#5b7c8d"],
   dark: ["#3d9bd6", "#e6a520", "#1fb58c", "#d98fb8", "#7cc8f2", "#a48bd0", "#b8985a", "#86a8b9"],
 };
@@ -40,16 +40,15 @@ export function begin(whenChanged) {
   return () => change(!isDark);
 }
 
-// The colour of an epoch: by the order in which masters took them in this run.
-export function epochColour(run, epoch) {
-  const at = run.epochs.get(epoch);
-  const all = isDark ? EPOCHS.dark : EPOCHS.light;
-  return at === undefined ? colours.muted : all[at % all.length];
+// The colour of a shard, which it keeps through failovers and migrations.
+export function shardColour(shard) {
+  const all = isDark ? SHARDS.dark : SHARDS.light;
+  return shard === undefined ? colours.muted : all[shard % all.length];
 }
 
 // How the line of a world looks beside those of others, in colour and without.
 export function lineOf(world) {
-  const all = isDark ? EPOCHS.dark : EPOCHS.light;
+  const all = isDark ? SHARDS.dark : SHARDS.light;
   return { colour: all[[0, 1, 3, 2, 5, 4][world % 6]], dash: [[], [7], [2, 4]][world % 3] };
 }
 

@@ -27,7 +27,7 @@ export class WhatIf {
     this.#server = server;
     box.append(this.#box);
     if (!run.palette) {
-      if (run.command?.includes(" sim ")) this.#box.append(make("p", { className: "hint" }, "What if something else had gone wrong here? Try it: ", make("code", {}, `${run.command} --watch`)));
+      if (run.command?.includes(" sim ")) this.#box.append(make("p", { className: "hint" }, "To ask a node at this moment, or to try another fault: ", make("code", {}, `${run.command} --watch`)));
       return;
     }
     for (const [i, offer] of run.palette.entries()) this.#fault.append(make("option", { value: i }, offer.title));

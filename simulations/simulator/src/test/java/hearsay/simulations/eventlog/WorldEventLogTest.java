@@ -3,9 +3,8 @@ package hearsay.simulations.eventlog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonFactory;
-import hearsay.simulations.trace.BusRecorder;
 import hearsay.simulations.trace.EventLogFiles;
-import hearsay.simulations.world.Host;
+import hearsay.simulations.trace.TrafficRecorder;
 import hearsay.simulations.world.World;
 import hearsay.simulations.world.WorldPlan;
 import java.nio.file.Files;
@@ -28,7 +27,7 @@ class WorldEventLogTest {
 
     @Test
     void all_log_formats_contain_failover_events() throws Exception {
-        BusRecorder recorder = runFailover(4);
+        TrafficRecorder recorder = runFailover(4);
 
         assertThat(eventTypes("7000", "7003"))
                 .containsSubsequence(
@@ -48,8 +47,8 @@ class WorldEventLogTest {
                 .allMatch(line -> line.startsWith("{\"nanos\":") && line.endsWith("}"))
                 .anyMatch(
                         line -> line.contains("\"details\":{\"candidate\":\"7003\",\"epoch\":7}"));
-        assertThat(recorder.messages())
-                .extracting(message -> message.text(new NodeNames()))
+        assertThat(recorder.traffic().notable())
+                .extracting(message -> message.content().text())
                 .contains("FAILOVER_AUTH_REQUEST in epoch 7", "FAILOVER_AUTH_ACK in epoch 7")
                 .doesNotContain("PING", "PONG");
         assertValidClocks(read("shiviz.log"));
@@ -69,11 +68,9 @@ class WorldEventLogTest {
         assertThat(readLogFiles()).isNotEqualTo(first);
     }
 
-    private BusRecorder runFailover(long seed) throws Exception {
+    private TrafficRecorder runFailover(long seed) throws Exception {
         try (var world = new World(WorldPlan.DEFAULT, seed)) {
-            Map<String, String> names = new LinkedHashMap<>();
-            for (Host host : world.hosts()) names.put(host.ip(), host.name());
-            var recorder = new BusRecorder(ip -> names.getOrDefault(ip, ip));
+            var recorder = new TrafficRecorder(world, 0, node -> {});
             world.network().setTap(recorder);
             world.runFor(12 * SECOND);
             world.eventLog().note("7000", WorldEvent.of(WorldEvent.CRASH, "is killed"));
@@ -85,7 +82,7 @@ class WorldEventLogTest {
             EventLogFiles.write(
                     tempDir,
                     world.eventLog(),
-                    recorder.messages(),
+                    recorder.traffic(),
                     new long[] {SECOND, 2 * SECOND},
                     world.nanos());
             return recorder;

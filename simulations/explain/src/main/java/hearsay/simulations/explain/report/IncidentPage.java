@@ -21,6 +21,7 @@ import hearsay.simulations.explain.read.NodeLog;
 import hearsay.simulations.explain.read.Signal;
 import hearsay.simulations.page.LiveData;
 import hearsay.simulations.page.PageData;
+import hearsay.simulations.traffic.Traffic;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -130,7 +131,14 @@ public final class IncidentPage implements PageData {
                                 .flatMap(last -> last.failovers().stream())
                                 .flatMap(this::stripOf)
                                 .toList())
-                .putAll(new LiveData(sentinels::contains).nextUpdate(beliefs, eventLog, endNanos))
+                .putAll(
+                        new LiveData(sentinels::contains)
+                                .nextUpdate(
+                                        beliefs,
+                                        eventLog,
+                                        Traffic.unseen(),
+                                        message -> false,
+                                        endNanos))
                 .toString();
     }
 

@@ -13,25 +13,33 @@ import hearsay.gossip.eventlog.ClusterLogEvent.MarkedFailed;
 import hearsay.gossip.eventlog.ClusterLogEvent.VoteGranted;
 import hearsay.gossip.eventlog.LoggedNodeName;
 import hearsay.gossip.model.SlotSet;
-import java.util.List;
+import hearsay.simulations.traffic.BusReader;
+import hearsay.simulations.traffic.RecordedMessage;
+import hearsay.simulations.traffic.Traffic;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Message arrows between nodes")
-class DeliveredMessageTest {
+class TrafficTest {
 
     private final EventLogFixture fixture = new EventLogFixture();
 
     @Test
     void creates_arrows_only_for_delivered_messages() {
         var vote = new BusMessage.Vote(header(7));
-        var fail = new BusMessage.Fail(header(7), EventLogFixture.id(7000));
-        List<RecordedMessage> messages =
-                List.of(
-                        new RecordedMessage(10, 20, "7001", "7003", vote),
-                        new RecordedMessage(10, RecordedMessage.NEVER, "7002", "7003", vote),
-                        new RecordedMessage(30, 40, "7001", "7002", fail));
-        assertThat(DeliveredMessage.of(messages, fixture.eventLog.names()))
+        var traffic = new Traffic(3, 0);
+        var reader = new BusReader(fixture.eventLog.names());
+        reader.read(10, 20, "7001", "7003", vote, traffic);
+        reader.read(10, RecordedMessage.NEVER, "7002", "7003", vote, traffic);
+        reader.read(
+                30,
+                40,
+                "7001",
+                "7002",
+                new BusMessage.Fail(header(7), EventLogFixture.id(7000)),
+                traffic);
+
+        assertThat(traffic.deliveredBetweenNodes())
                 .containsExactly(
                         new DeliveredMessage(
                                 "7001", 10, "7003", 20, "FAILOVER_AUTH_ACK in epoch 7"),
@@ -39,15 +47,13 @@ class DeliveredMessageTest {
     }
 
     @Test
-    void classifies_votes_and_manual_failovers_as_decisive() {
-        assertThat(RecordedMessage.isDecisive(new BusMessage.Vote(header(7)))).isTrue();
-        assertThat(RecordedMessage.isDecisive(new BusMessage.ManualFailoverStart(header(7))))
-                .isTrue();
-        assertThat(
-                        RecordedMessage.isDecisive(
-                                new BusMessage.Publish(
-                                        header(7), Payload.of("x"), Payload.of("x"))))
-                .isFalse();
+    void publications_are_not_recorded() {
+        var traffic = new Traffic(3, 0);
+        var publication = new BusMessage.Publish(header(7), Payload.of("x"), Payload.of("x"));
+        new BusReader(fixture.eventLog.names()).read(1, 2, "7001", "7002", publication, traffic);
+
+        assertThat(traffic.notable()).isEmpty();
+        assertThat(traffic.routine()).isEmpty();
     }
 
     @Test
@@ -62,7 +68,7 @@ class DeliveredMessageTest {
         logEvent(6, 7002, new VoteGranted(nodeName(7003), 8));
         logEvent(7, 7003, new ElectionWon());
 
-        assertThat(DeliveredMessage.infer(fixture.eventLog.entries(), fixture.eventLog.names()))
+        assertThat(Traffic.unseen().orInferredFrom(fixture.eventLog).deliveredBetweenNodes())
                 .extracting(arrow ->
                         "%d %s -> %d %s: %s"
                                 .formatted(

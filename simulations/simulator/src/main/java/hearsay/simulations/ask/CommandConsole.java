@@ -1,4 +1,4 @@
-package hearsay.simulations.live;
+package hearsay.simulations.ask;
 
 import hearsay.client.connection.Endpoint;
 import hearsay.client.connection.Reply;
@@ -9,10 +9,6 @@ import hearsay.client.routing.Target;
 import hearsay.node.config.ByteStrings;
 import hearsay.node.config.ConfigTokenizer;
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.process.LaunchedMember;
-import java.io.IOException;
-import java.net.SocketTimeoutException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,21 +16,34 @@ import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 
-/// Runs a command that was typed on the page, and reports each node that it went to.
+/// Runs a typed command, and reports each node that it went to.
 ///
 /// The client's [Attempt] decides where a redirect leads. Where it would retry after a pause, the
-/// error is shown instead. Each step has a connection of its own, so closing it ends a blocked
-/// command.
+/// error is shown instead.
 ///
-/// @param members the only servers that the console contacts
-record CommandConsole(Path directory, List<LaunchedMember> members, boolean isClusterMode) {
-    private static final int TIMEOUT_SECONDS = 3;
-    private static final int MAX_KILOBYTES = 64;
+/// @param ports the only nodes that the console contacts
+public record CommandConsole(List<Integer> ports, boolean isClusterMode, Sender sender) {
+    public static final int MAX_KILOBYTES = 64;
+
     private static final Pattern PROMPT = Pattern.compile("^\\uFEFF?\\s*([\\w.:\\[\\]-]*>\\s+)?");
 
-    /// @param isAsking whether ASKING was sent first
+    @FunctionalInterface
+    public interface Sender {
+        /// @param isAsking whether to send ASKING first
+        Step send(int port, boolean isAsking, List<byte[]> command);
+    }
+
     /// @param reply empty if none was read
-    private record Step(LaunchedMember node, boolean isAsking, Optional<Reply> reply, String text) {
+    /// @param text the reply as redis-cli prints it, or the reason why there is none
+    public record Step(int port, boolean isAsking, Optional<Reply> reply, String text) {
+        public static Step tooLong(int port, boolean isAsking) {
+            return new Step(
+                    port,
+                    isAsking,
+                    Optional.empty(),
+                    "The reply is longer than %s kB, and is not shown.".formatted(MAX_KILOBYTES));
+        }
+
         JsonObject toJson() {
             String kind =
                     reply.map(value ->
@@ -43,21 +52,32 @@ record CommandConsole(Path directory, List<LaunchedMember> members, boolean isCl
                                             : "reply")
                             .orElse("no reply");
             return new JsonObject()
-                    .put("node", Integer.toString(node.port()))
+                    .put("node", Integer.toString(port))
                     .put("asking", isAsking)
                     .put("kind", kind)
                     .put("text", text);
         }
     }
 
+    /// The way of a command through the nodes.
+    ///
+    /// @param slot empty without cluster mode, and for a command without a key
+    public record Route(OptionalInt slot, List<Step> steps) {
+        public JsonObject toJson() {
+            return new JsonObject()
+                    .put("slot", slot.isPresent() ? slot.getAsInt() : null)
+                    .put("steps", steps.stream().map(Step::toJson).toList());
+        }
+    }
+
     /// @param firstNode the port of the node to ask first
     /// @throws IllegalArgumentException if the command or the node is unusable; nothing was sent
-    JsonObject run(String line, String firstNode) {
+    public Route run(String line, String firstNode) {
         List<byte[]> command = parse(line);
         OptionalInt slot = slotOf(command);
-        var first =
-                members.stream()
-                        .filter(member -> firstNode.equals("" + member.port()))
+        int first =
+                ports.stream()
+                        .filter(port -> firstNode.equals("" + port))
                         .findFirst()
                         .orElseThrow(() ->
                                 new IllegalArgumentException(
@@ -68,19 +88,22 @@ record CommandConsole(Path directory, List<LaunchedMember> members, boolean isCl
                         false,
                         RetryPolicy.DEFAULT,
                         Long.MAX_VALUE,
-                        new SplittableRandom());
+                        new SplittableRandom(0));
         var unused = attempt.on(Attempt.Event.Begin.BEGIN, 0);
-        List<JsonObject> steps = new ArrayList<>();
-        for (var step = Optional.of(send(first, false, command));
+        List<Step> steps = new ArrayList<>();
+        for (var step = Optional.of(sender.send(first, false, command));
                 step.isPresent();
-                step = follow(attempt, step.get(), command)) steps.add(step.get().toJson());
-        return new JsonObject()
-                .put("slot", isClusterMode && slot.isPresent() ? slot.getAsInt() : null)
-                .put("steps", steps);
+                step = follow(attempt, step.get(), command)) steps.add(step.get());
+        return new Route(isClusterMode ? slot : OptionalInt.empty(), steps);
     }
 
-    private static List<byte[]> parse(String line) {
-        String bytes = ByteStrings.of(PROMPT.matcher(line).replaceFirst(""));
+    /// Removes the prompt that a line has if it was copied from redis-cli.
+    static String withoutPrompt(String line) {
+        return PROMPT.matcher(line).replaceFirst("").strip();
+    }
+
+    static List<byte[]> parse(String line) {
+        String bytes = ByteStrings.of(withoutPrompt(line));
         if (bytes.length() > MAX_KILOBYTES * 1024)
             throw new IllegalArgumentException(
                     "The command is longer than %s kB. Send it with redis-cli."
@@ -102,44 +125,16 @@ record CommandConsole(Path directory, List<LaunchedMember> members, boolean isCl
         }
     }
 
-    /// Follows the redirect in a step's reply, if it has one that leads to a member.
+    /// Follows the redirect in a step's reply, if it has one that leads to a known node.
     private Optional<Step> follow(Attempt attempt, Step last, List<byte[]> command) {
         if (last.reply.isEmpty()) return Optional.empty();
         var replied =
-                new Attempt.Event.Replied(
-                        new Endpoint(last.node.host(), last.node.port()), last.reply.get());
+                new Attempt.Event.Replied(new Endpoint("localhost", last.port), last.reply.get());
         for (var effect : attempt.on(replied, 0))
             if (effect instanceof Attempt.Effect.Send next
-                    && next.target() instanceof Target.Exactly(var endpoint))
-                return members.stream()
-                        .filter(member -> member.port() == endpoint.port())
-                        .findFirst()
-                        .map(member -> send(member, next.asking(), command));
+                    && next.target() instanceof Target.Exactly(var endpoint)
+                    && ports.contains(endpoint.port()))
+                return Optional.of(sender.send(endpoint.port(), next.asking(), command));
         return Optional.empty();
-    }
-
-    private Step send(LaunchedMember node, boolean isAsking, List<byte[]> command) {
-        String outcome = "The command was not sent.";
-        try (var connection =
-                node.access(directory).connect(node.host(), node.port(), TIMEOUT_SECONDS * 1000)) {
-            if (isAsking) connection.call("ASKING");
-            outcome = "A blocked command is cancelled; any other may have been executed.";
-            var reply = connection.exchange(command, MAX_KILOBYTES * 1024L);
-            return new Step(
-                    node,
-                    isAsking,
-                    reply,
-                    reply.map(Reply::pretty)
-                            .orElse(
-                                    "The reply is longer than %s kB, and is not shown."
-                                            .formatted(MAX_KILOBYTES)));
-        } catch (IOException e) {
-            String cause =
-                    e instanceof SocketTimeoutException
-                            ? "No reply came within %s s, so the console closed the connection."
-                                    .formatted(TIMEOUT_SECONDS)
-                            : "The connection failed: " + e.getMessage() + ".";
-            return new Step(node, isAsking, Optional.empty(), cause + " " + outcome);
-        }
     }
 }
