@@ -79,7 +79,7 @@ declare module "hearsay/run" {
     beliefAt(who: number, about: number, time: number): { role: string; master: number; health: string } | null;
     holdingsAt(node: number, time: number): { keyCount: number; openSlots: { slots: string; peer: number; isImport: boolean }[] } | undefined;
     periodsAt(time: number): { node: number; state: string; text: string }[];
-    ownersAt(time: number, eyes?: number): Owner[];
+    ownersAt(time: number, eyes?: number, includesStopped?: boolean): Owner[];
     viewerAt(eyes: number, time: number): number;
     illSince(who: number, about: number, time: number): number;
     lagAt(node: number, time: number): number;

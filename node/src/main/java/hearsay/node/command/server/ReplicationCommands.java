@@ -88,11 +88,7 @@ public final class ReplicationCommands {
             if (!replication.isMaster()) {
                 replication.becomeMaster();
                 call.server().settings().assign("replicaof", "no", "one");
-                call.server()
-                        .log()
-                        .notice(
-                                "MASTER MODE enabled (user request from '%s')"
-                                        .formatted(client(call)));
+                logPromotion(call, "user");
             }
             call.reply().ok();
             return;
@@ -131,9 +127,15 @@ public final class ReplicationCommands {
         if (call.session().isReplica()) return;
         var error = call.components().replication().psync().acceptFailover(call.text(1));
         if (error != null) throw new CommandError(error);
-        call.server()
-                .log()
-                .notice("MASTER MODE enabled (failover request from '%s')".formatted(client(call)));
+        logPromotion(call, "failover");
+    }
+
+    /// The line has the new role. It may be the last for a long time, and readers of the log go by
+    /// it.
+    private static void logPromotion(Call call, String request) {
+        var log = call.server().log();
+        log.setRole('M');
+        log.notice("MASTER MODE enabled (%s request from '%s')".formatted(request, client(call)));
     }
 
     /// Describes the calling client in the format of CLIENT LIST.

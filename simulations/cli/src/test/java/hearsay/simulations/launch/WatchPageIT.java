@@ -20,12 +20,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
 
 @DisplayName("The web page of a running cluster")
 class WatchPageIT {
 
-    private static final int FIRST_PORT = FreePorts.reserveRangeWithBuses(40);
+    private static final int FIRST_PORT = FreePorts.reserveRangeWithBuses(70);
     private static final int HEARSAY_PORT = FIRST_PORT + 30;
 
     /// A script that waits until the operations chart shows a nonzero value.
@@ -36,6 +38,17 @@ class WatchPageIT {
                     .some(each => each.textContent > 0) ? done() : requestAnimationFrame(look);
                 look();
             });
+            """;
+
+    /// A script that clicks the first declaration of a failure, and returns its causes.
+    private static final String SHOW_FAILURE_SCRIPT =
+            """
+            const filter = document.querySelector('#events input');
+            filter.value = 'declares';
+            filter.dispatchEvent(new Event('input'));
+            document.querySelector('#events .line').click();
+            return new Promise(done => requestAnimationFrame(() => requestAnimationFrame(
+                () => done(document.querySelector('.inspector').innerText))));
             """;
 
     /// A user's interaction with the page.
@@ -56,7 +69,7 @@ class WatchPageIT {
             try (LiveSite site = createSite(cluster)) {
                 Thread server = Thread.startVirtualThread(() -> serve(site));
                 browser.open(URI.create(site.address()));
-                browser.awaitText("#beliefs th", "" + (port + 3));
+                browser.awaitText("#cluster .node", "" + (port + 1));
                 action.to(browser, cluster);
                 server.interrupt();
             }
@@ -85,6 +98,62 @@ class WatchPageIT {
                 });
     }
 
+    /// The node timeout leaves the time to see the dead master's slots, even on a busy machine.
+    @ParameterizedTest
+    @CsvSource({"redis, 40", "akka, 50"})
+    void picture_follows_gossip_migrations_and_a_failover(String bus, int offset) throws Exception {
+        int port = FIRST_PORT + offset;
+        withPage(
+                port,
+                List.of("--jvms", "3", "--cluster-bus", bus, "--cluster-node-timeout", "4000"),
+                (browser, cluster) -> {
+                    var hearsay = new ClusterCommands(cluster.directory());
+                    browser.awaitText(".messages .routine title", "PING, from ");
+                    browser.awaitText(".boxes text", bus.equals("akka") ? ": up, leader" : "JVM 3");
+                    holdAndFinishMigration(browser, port);
+
+                    hearsay.require("reshard --slot 0-599 --to %s --yes", port + 1);
+                    browser.awaitText(".ring .served title", "slots 0-599: " + (port + 1));
+                    browser.awaitText("#charts", "redirects per second");
+
+                    hearsay.require("partition %s", port + 1);
+                    browser.awaitText(".node.cut-off .below", "cut off");
+                    browser.awaitText("#answer .sentences", "0-599 5461-10922");
+                    browser.awaitText(".ring .served title", "slots 0-599: " + (port + 4));
+                    assertThat(browser.executeScript(SHOW_FAILURE_SCRIPT))
+                            .contains("came to know", (port + 1) + " does not answer");
+
+                    browser.clickText("Now");
+                    hearsay.require("kill %s", port + 4);
+                    browser.awaitText(".ring .unserved title", "slots 0-599: no master");
+                });
+    }
+
+    @Test
+    void picture_of_sentinels_has_their_opinions_and_votes() throws Exception {
+        int port = FIRST_PORT + 60;
+        withPage(
+                port,
+                List.of(
+                        "--sentinels",
+                        "3",
+                        "--replicas",
+                        "1",
+                        "--down-after",
+                        "2s",
+                        "--sentinel-port",
+                        "" + (port + 5)),
+                (browser, cluster) -> {
+                    new ClusterCommands(cluster.directory()).require("kill %s", port);
+                    browser.awaitText("#legend", "finds an instance down (SDOWN)");
+                    browser.awaitText("#legend", "has a quorum (ODOWN)");
+                    browser.awaitText("#legend", "leads the failover");
+                    browser.awaitText("#legend", "election message");
+                    browser.awaitText("#legend", "becomes the master");
+                    assertThat(browser.text("main")).doesNotContain("PFAIL");
+                });
+    }
+
     private static void holdAndFinishMigration(Browser browser, int target) {
         int source = target + 2;
         browser.select(".console select", "" + source);
@@ -94,9 +163,10 @@ class WatchPageIT {
         browser.clickText("Do it");
         browser.awaitText(".orders li", "after moving 1 key");
         browser.awaitText(".open-slots", "Slot 12714 is half moved from " + source);
+        browser.awaitText(".label.open-slot", "slot 12714: importing from " + source);
         assertThat(runCommand(browser, "GET greeting", "<i>hello</i>"))
                 .contains("slot 12714", "ASK 12714", target + ", after ASKING");
-        assertThat(browser.texts(".route text")).containsExactly("1. ASK", "2. reply");
+        assertThat(browser.texts(".label.step")).containsExactly("1. ASK", "2. ASKING, then reply");
         browser.saveScreenshot(Path.of("target", "watch-ask.png"));
         browser.clickText("Finish the migration");
         browser.awaitText("#cluster .will", "The remaining keys move");
@@ -104,7 +174,7 @@ class WatchPageIT {
         browser.awaitText(".orders li", "Moved 1 slot");
         assertThat(runCommand(browser, "127.0.0.1:7000> get greeting", "<i>hello</i>"))
                 .contains("MOVED 12714");
-        assertThat(browser.texts(".route text")).containsExactly("1. MOVED", "2. reply");
+        assertThat(browser.texts(".label.step")).containsExactly("1. MOVED", "2. reply");
         browser.saveScreenshot(Path.of("target", "watch-moved.png"));
     }
 
@@ -144,6 +214,7 @@ class WatchPageIT {
                 browser.awaitText("#legend", "killed");
                 browser.awaitText("#legend", "becomes the master");
                 browser.awaitText("#legend", "paused");
+                browser.awaitText("#cluster .traffic", "cannot be seen");
                 browser.saveScreenshot(Path.of("target", "watch-past.png"));
                 assertThat(statesOf(browser, 0)).isEqualTo("up master,down master");
                 assertThat(statesOf(browser, 3)).isEqualTo("up replica,up master,paused master");

@@ -1,15 +1,14 @@
 package hearsay.simulations.page;
 
-import java.util.Optional;
-import hearsay.simulations.fault.MessageType;
-import hearsay.simulations.traffic.RecordedMessage;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.fault.MessageType;
 import hearsay.simulations.protocol.Occurrence;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.step.StepFormatter;
 import hearsay.simulations.step.StepReport;
 import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.traffic.RecordedMessage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,6 +17,7 @@ import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 

@@ -53,7 +53,7 @@ export class Discs {
       wall: svg("circle", { r: 1.42 * radius, class: "wall" }),
       disc: kind === "sentinel" ? svg("rect", { class: "disc", x: -side, y: -side, width: 2 * side, height: 2 * side, rx: radius / 4 }) : svg("circle", { class: "disc", r: radius }),
       timer: svg("circle", { r: radius + Math.min(6, radius / 3), class: "timer", "stroke-width": Math.min(5, radius / 4), pathLength: 100, transform: "rotate(-90)", "stroke-dasharray": "0 100" }),
-      name: text({ dy: isLarge ? "0.35em" : "0.1em", "font-size": Math.min(16, radius * 0.7, (2.9 * radius) / name.length) }, name),
+      name: text({ dy: isLarge ? "0.35em" : "0.1em", "font-size": Math.min(16, radius * 0.7, (2.55 * radius) / name.length) }, name),
       role: text({ class: "role", y: radius * 0.52, "font-size": Math.min(10, radius / 2.6) }),
       keys: text({ class: "keys outlined", y: radius + 15 }),
       below: text({ class: "below outlined", y: radius + 15 }),

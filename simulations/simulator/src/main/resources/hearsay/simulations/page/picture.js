@@ -25,7 +25,7 @@ import { Timers } from "hearsay/timers";
 const LIVE_DELAY = 600;
 
 // The way of a typed command stays on a live page for this many milliseconds.
-const ROUTE_SEEN = 8000;
+const ROUTE_SEEN = 4000;
 
 const REDUCED_MOTION = matchMedia("(prefers-reduced-motion: reduce)");
 
@@ -270,7 +270,7 @@ export class Picture {
       const until = routineUntil > end ? "on" : `to ${clock(routineUntil, 100, wall)}`;
       sentences.push(`Heartbeats without news were recorded only from ${clock(routineFrom, 100, wall)} ${until}.`);
     } else if (this.#scene.layout.isLarge && this.#moment.eyes === WORLD) sentences.push("Only news is drawn. Click a node to see its heartbeats.");
-    else if (this.#moment.playing || this.#moment.follows) sentences.push("Grey dots are heartbeats without news. Flights are slowed down, and a crowd is thinned out.");
+    else if (this.#moment.playing || this.#moment.follows) sentences.push("Grey dots are some of the heartbeats without news, slowed down.");
     else sentences.push(`Grey arrows are the heartbeats of the last ${STILL_SPAN} ms that had no news.`);
     if (unseenCount) sentences.push(`The messages to ${unseenCount} of the processes cannot be seen.`);
     if (omitted) sentences.push(`${omitted.toLocaleString("en")} late redirects, keys and news were not recorded.`);

@@ -2,7 +2,7 @@
 
 import { svg } from "hearsay/dom";
 import { RING, SLOT_COUNT, angleOf, arc, boxesOf } from "hearsay/layout";
-import { WORLD } from "hearsay/run";
+import { WORLD, isOff } from "hearsay/run";
 import { shardColour, textOn } from "hearsay/theme";
 
 /** @typedef {import("hearsay/run").Run} Run */
@@ -58,9 +58,11 @@ export class Ring {
    * @param {number} eyes
    */
   draw(run, time, eyes) {
-    const owners = run.ownersAt(time, eyes).filter(({ node }) => eyes === WORLD || run.beliefAt(eyes, node, time)?.health !== "fail");
+    // The slots of a lost master do not fall back to an older one that still claims them.
+    const isLost = (/** @type {number} */ node) => (eyes === WORLD ? isOff(run.selfAt(node, time) ?? { condition: "down" }) : run.beliefAt(eyes, node, time)?.health === "fail");
+    const owners = run.ownersAt(time, eyes, true).map((owner) => (isLost(owner.node) ? { ...owner, node: WORLD } : owner));
     const looks = owners.map(({ node, ranges }) => {
-      const self = run.selfAt(node, time);
+      const self = node === WORLD ? null : run.selfAt(node, time);
       return [node, ranges, shardColour(self?.shard), eyes === WORLD && self?.condition];
     });
     const key = JSON.stringify(looks);

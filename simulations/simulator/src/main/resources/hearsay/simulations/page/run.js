@@ -210,13 +210,13 @@ export class Run {
 
   // Who serves which slots at that time: of all masters that run, by their own account, the one with the greatest
   // epoch. Through the eyes of a node: as that node believes.
-  ownersAt(time, eyes = WORLD) {
+  ownersAt(time, eyes = WORLD, includesStopped = false) {
     const owners = [];
     for (const { number } of this.nodes) {
       const belief = this.beliefAt(eyes === WORLD ? number : eyes, number, time);
       if (!belief || !belief.slots) continue;
       const self = this.selfAt(number, time);
-      if (eyes === WORLD && self && isOff(self)) continue;
+      if (eyes === WORLD && self && isOff(self) && !includesStopped) continue;
       owners.push({ node: number, epoch: belief.epoch, ranges: rangesOf(belief) });
     }
     return owners.sort((a, b) => a.epoch - b.epoch);

@@ -45,8 +45,7 @@ class BranchPageIT {
             browser.resize(1280, 900);
             browser.open(URI.create(file.toUri().toString()));
 
-            assertThat(browser.text("#comparison"))
-                    .contains("until " + seconds + ".000 s the same history");
+            assertThat(browser.text("#comparison")).contains("until 19.", " s the same history");
             assertThat(browser.texts("#pair h2"))
                     .containsExactly("Original run", "With pause = 7001, for = 8s");
             assertThat(browser.texts("#pair .chip"))

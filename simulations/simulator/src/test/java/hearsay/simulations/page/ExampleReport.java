@@ -37,10 +37,8 @@ final class ExampleReport {
                         .nanos();
         try (Browser browser = Browser.start()) {
             browser.emulateScreen(1280, 720, 1.5);
-            // One millisecond before the election, the votes are in flight.
-            browser.open(
-                    REPORT.toUri().resolve("#t=%.6f".formatted((electedNanos - 1_000_000) / 1e9)));
-            browser.awaitText("#cluster .messages", "yes");
+            browser.open(REPORT.toUri().resolve("#t=%.6f".formatted(electedNanos / 1000 / 1e6)));
+            browser.awaitText("#cluster .labels", "yes");
             browser.saveWebpScreenshot(SCREENSHOT);
         }
         Files.writeString(CHECKSUMS, checksums());

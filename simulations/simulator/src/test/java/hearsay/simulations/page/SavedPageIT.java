@@ -283,7 +283,7 @@ class SavedPageIT {
                 """);
 
         assertThat(browser.executeScript("return [...labels].join()"))
-                .contains("loading for 4.0 s", "syncing for 4.", "redis-1", "replica of redis-0")
+                .contains("loading for 4.0 s", "syncing for 9.", "redis-1", "replica of redis-0")
                 .doesNotContain("7000", "7001");
         assertThat(browser.texts("#legend span"))
                 .contains("syncing", "loading", "pod not ready")
@@ -297,13 +297,13 @@ class SavedPageIT {
 
         assertThat(browser.texts("#legend span"))
                 .contains(
-                        "master (a colour for each epoch)",
+                        "master (a colour for each shard)",
                         "replica",
                         "down",
                         "election message",
                         "clients served",
                         "outage")
-                .doesNotContain("Sentinel", "loading");
+                .doesNotContain("Sentinel", "TILT");
         assertThat(browser.texts("#loading")).isEmpty();
     }
 

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
 
 @DisplayName("The page of a simulated run")
 @ComputeOnly
@@ -60,6 +61,31 @@ class ScenarioSiteIT {
             browser.type(".whatif input[size='5']", " apples");
             browser.click(".whatif .go");
             browser.awaitText(".whatif .refused", "apples");
+        }
+    }
+
+    @Test
+    void console_asks_at_the_moment_of_the_page_and_offers_to_branch_a_write() throws Exception {
+        Scenario scenario =
+                ScenarioCatalogue.scenario("kill-master").withDuration(Duration.ofSeconds(16));
+        var command = new CommandLineBuilder("kill-master", new TreeMap<>(), List.of());
+        var run = new RunData(ScenarioRun.runRecorded(scenario, 7), command.simCommand(7));
+
+        try (Browser browser = Browser.start();
+                var site = new ScenarioSite(run, command, Optional.of(0))) {
+            browser.open(URI.create(site.address()));
+            browser.clickText("7002");
+            browser.type(".console input", "GET b" + Keys.ENTER);
+            browser.awaitText(".console li", "7000 is down at this moment");
+            assertThat(browser.text(".console li")).contains("10.000 s", "MOVED 3300");
+            assertThat(browser.texts(".label.step")).containsExactly("1. MOVED", "2. no reply");
+
+            browser.type(".console input", "ECHO <i>text</i>" + Keys.ENTER);
+            browser.awaitText(".console li:first-child pre", "<i>text</i>");
+
+            browser.type(".console input", "SET a \"x y\"" + Keys.ENTER);
+            browser.clickText("Branch it");
+            browser.awaitText("#comparison", "send = 7002, command = \"SET a \\\"x y\\\"\"");
         }
     }
 }
