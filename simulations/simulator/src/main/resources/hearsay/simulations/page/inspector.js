@@ -45,7 +45,7 @@ export class Inspector {
     this.#show(event, () => {
       const items = causes.slice(-MOST_CAUSES).map((cause) => make("li", {}, make("time", {}, this.#clock(cause.time)), " ", ...this.#describe(cause)));
       const earlier = causes.length > MOST_CAUSES ? `, after ${causes.length - MOST_CAUSES} earlier steps` : "";
-      return [make("h3", {}, `How ${this.#run.nameOf(event.node)} came to know that${earlier}`), make("ol", {}, ...items)];
+      return [make("h3", {}, `How ${this.#run.nameOf(event.node)} came to know this${earlier}`), make("ol", {}, ...items)];
     });
   }
 

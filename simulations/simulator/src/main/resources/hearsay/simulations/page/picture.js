@@ -29,6 +29,15 @@ const ROUTE_SEEN = 4000;
 
 const REDUCED_MOTION = matchMedia("(prefers-reduced-motion: reduce)");
 
+const KEY = [
+  ["the ring", "The 16,384 slots with their masters. A shard keeps its colour. Hatched slots have no running master."],
+  ["yellow rim", "A timeout is running out, after which the node suspects a peer or asks for votes."],
+  ["✕  ‖  ≠  !", "The node is down, paused, cut off, or refuses clients."],
+  ["thick line", "A replica's link to its master. It is dashed once the replica knows that it is down."],
+  ["●  ○", "A PING and a PONG without news. One that ends in ✕ was lost, and one that ends in ‖ is held up."],
+  ["▲ and a band", "An open slot. Its source answers ASK for a key that has left, and the client then asks the target."],
+];
+
 export class Picture {
   #run;
   #moment;
@@ -77,6 +86,7 @@ export class Picture {
       make("div", { className: "captions" }, this.#waiting, this.#tally, this.#inspector.element),
       make("p", { className: "whose" }, this.#whose, " "),
       this.#note,
+      make("details", { className: "key" }, make("summary", {}, "How to read the picture"), make("dl", {}, ...KEY.flatMap(([sign, meaning]) => [make("dt", {}, sign), make("dd", {}, meaning)]))),
     );
     this.#scene = this.#createScene();
     const draw = whenStill(run, () => this.draw());
@@ -225,7 +235,8 @@ export class Picture {
       const { node, word, text } = events[at];
       if (node === WORLD || !saysWhy(word) || said.has(node)) continue;
       said.add(node);
-      this.#scene.labels.add(text, [above(this.#scene.layout.placeOf(node))], "refusal");
+      // The tally has the reason for a refusal.
+      this.#scene.labels.add(word === "refuses-vote" ? text.split(":")[0] : text, [above(this.#scene.layout.placeOf(node))], "refusal");
     }
   }
 

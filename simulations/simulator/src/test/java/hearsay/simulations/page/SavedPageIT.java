@@ -160,9 +160,8 @@ class SavedPageIT {
         assertThat(browser.texts("#pair h2"))
                 .containsExactly("Valkey: fixed", "Redis 7.2 still: has the bug");
         assertThat(browser.text("#pair")).contains("Writes wait.", "They go on.");
-        browser.awaitText(
-                "#cluster .says",
-                "refuses its vote to 7003: it knows only epoch 1 of slot 0, not 7");
+        browser.awaitText("#cluster .says", "refuses its vote to 7003");
+        browser.awaitText("#cluster p.tally", "refuses: it knows only epoch 1 of slot 0, not 7");
     }
 
     /// Runs the first 16 s of a known-bug scenario under the given rules, which includes the first
