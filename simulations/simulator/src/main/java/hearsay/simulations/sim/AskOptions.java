@@ -26,7 +26,7 @@ final class AskOptions {
 
     @Option(
             names = "--node",
-            paramLabel = "PORT",
+            paramLabel = "NAME",
             description =
                     "The node that gets --ask (default: the first that runs). Redirects are followed.")
     private Optional<String> node = Optional.empty();
