@@ -41,12 +41,12 @@ class ClaimsReportIT {
             return pale.join("\\n");
             """;
 
-    /// A script that lists the nodes that the picture draws as masters: as discs without an
-    /// outline.
+    /// A script that lists the nodes that the picture draws as running masters.
     private static final String MASTERS_SCRIPT =
             """
-            const discs = document.querySelector("#C10 .picture").querySelectorAll(".node > [stroke-width='0']");
-            return [...discs].map((disc) => disc.parentNode.querySelector("title").textContent).sort().join(" ");
+            const discs = [...document.querySelectorAll("#C10 .node > .disc[stroke-dasharray='none']")]
+                .filter((disc) => disc.parentNode.querySelector(".role").textContent === "master");
+            return discs.map((disc) => disc.parentNode.querySelector("title").textContent).sort().join(" ");
             """;
 
     @Test

@@ -63,7 +63,7 @@ final class ProcessFaults {
         steps.require(
                 !processes.isPaused(port),
                 "Node %s is paused and cannot handle SIGTERM. Heal it first.".formatted(port));
-        log(port, FaultEvent.Type.FAULT, "got SIGTERM");
+        log(port, FaultEvent.Type.FAULT, FaultEvent.SIGTERM);
         long startCount = processes.startCount(port);
         processes.terminate(port);
         steps.await(live -> {

@@ -17,6 +17,9 @@ public record FaultEvent(
     /// The name of the detail that has an [Exchange].
     public static final String REPLY = "reply";
 
+    /// The text of the entry with which a shutdown begins.
+    public static final String SIGTERM = "got SIGTERM";
+
     /// A command and its whole reply, both without secrets.
     ///
     /// @param nanos the time until the reply came

@@ -174,6 +174,8 @@ final class StateReader {
             default -> {
                 if (entry.is(WorldEvent.PARTITION) || endingFaults.contains(entry.text()))
                     enter(State.FAULT, entry.text(), text);
+                // The exit that follows is the change that matters.
+                else if (text.equals(FaultEvent.SIGTERM)) enter(State.PLATFORM, text);
                 else
                     PlatformEvents.detail(entry, FaultEvent.REPLY, FaultEvent.Exchange.class)
                             .ifPresentOrElse(this::onReply, () -> enter(State.ACTION, text));

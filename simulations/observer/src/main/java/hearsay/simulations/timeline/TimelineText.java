@@ -84,12 +84,6 @@ public record TimelineText(List<Line> lines, int omittedCount, long startNanos) 
         return text.length() <= MAX_LINE_LENGTH ? text : text.substring(0, MAX_LINE_LENGTH) + "…";
     }
 
-    /// Returns the number of lines without which the story cannot be told.
-    public int keyLineCount() {
-        return (int)
-                lines.stream().filter(line -> line.weight() > State.Weight.KEY.ordinal()).count();
-    }
-
     public boolean isEmpty() {
         return lines.isEmpty() && omittedCount == 0;
     }

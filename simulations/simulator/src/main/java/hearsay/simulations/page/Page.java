@@ -140,7 +140,7 @@ public final class Page {
 
     /// Returns the style sheet for the modules' output.
     public static String styleSheet() {
-        return readPageResource("page.css");
+        return readPageResource("page.css") + readPageResource("picture.css");
     }
 
     /// Escapes text for HTML.

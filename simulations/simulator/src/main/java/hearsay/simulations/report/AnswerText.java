@@ -120,8 +120,7 @@ public final class AnswerText {
                         rowsOf(wrap(shorten(Course.MAX_ROWS).format(), SCREEN)));
         if (spacedRoom >= (wanted == 0 ? -1 : wanted))
             return join(blocks(terminal, shorten(spacedRoom)), "\n");
-        int needed = Math.min(wanted, answer.timeline().keyLineCount() + 1);
-        if (denseRoom >= needed) return join(blocks(terminal, shorten(denseRoom)), "");
+        if (denseRoom >= Math.min(1, wanted)) return join(blocks(terminal, shorten(denseRoom)), "");
         return join(blocks(terminal, shorten(Course.MAX_ROWS)), "\n");
     }
 

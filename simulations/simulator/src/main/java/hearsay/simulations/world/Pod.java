@@ -9,6 +9,7 @@ import hearsay.simulations.kubernetes.KubernetesPlan;
 import hearsay.simulations.kubernetes.Probe;
 import hearsay.simulations.runtime.EventQueue;
 import hearsay.simulations.runtime.ScheduledTask;
+import hearsay.simulations.testbed.FaultEvent;
 import hearsay.simulations.text.Durations;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
@@ -155,7 +156,7 @@ final class Pod implements Host.Supervisor {
                     services.hooks.preStop(
                             host, plan.preStop(), () -> post(new Kubelet.Event.PreStopFinished()));
             case Kubelet.Effect.SendSigterm() -> {
-                host.logEvent(WorldEvent.of(WorldEvent.FAULT, "got SIGTERM"));
+                host.logEvent(WorldEvent.of(WorldEvent.FAULT, FaultEvent.SIGTERM));
                 host.terminate();
             }
             case Kubelet.Effect.SendSigkill(Duration after) -> kill(after);

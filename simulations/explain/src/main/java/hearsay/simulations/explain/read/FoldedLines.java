@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 /// Keeps one line of each wording, and counts the others.
 public final class FoldedLines {
     private static final int MAX_WORDINGS = 5000;
-    private static final int WORDING_LENGTH = 80;
 
     /// A line, and the number of lines that differ from it only in their numbers or their far end.
     public record Group(SourceLine first, long count) {
@@ -25,18 +24,11 @@ public final class FoldedLines {
 
     /// Past the limit, all new wordings share one group.
     void add(SourceLine line) {
-        String wording = wordingOf(line.text());
+        String wording = line.wording();
         groups.merge(
                 groups.size() < MAX_WORDINGS || groups.containsKey(wording) ? wording : "",
                 new Group(line, 1),
                 (earlier, later) -> new Group(earlier.first(), earlier.count() + 1));
-    }
-
-    static String wordingOf(String text) {
-        var wording = new StringBuilder();
-        for (int i = 0; i < text.length() && wording.length() < WORDING_LENGTH; i++)
-            if (Character.digit(text.charAt(i), 16) < 0) wording.append(text.charAt(i));
-        return wording.toString();
     }
 
     /// Returns the groups of which some line is not among these events, the most frequent first.
@@ -45,7 +37,7 @@ public final class FoldedLines {
                 cited.stream()
                         .collect(
                                 Collectors.groupingBy(
-                                        event -> wordingOf(event.line().text()),
+                                        event -> event.line().wording(),
                                         Collectors.summingLong(Event::count)));
         return groups.entrySet().stream()
                 .filter(entry -> counts.getOrDefault(entry.getKey(), 0L) < entry.getValue().count)

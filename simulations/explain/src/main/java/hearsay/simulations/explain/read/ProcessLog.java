@@ -143,7 +143,7 @@ public final class ProcessLog {
 
     /// Adds a line that no rule reads, and returns how many the log has gained.
     int addRemark(Signal signal, SourceLine line) {
-        List<String> wording = List.of(FoldedLines.wordingOf(line.text()));
+        List<String> wording = List.of(line.wording());
         for (Event earlier :
                 remarks.subList(Math.max(0, remarks.size() - MAX_CYCLE_LENGTH), remarks.size()))
             if (!SentinelLine.isEvent(line.text())

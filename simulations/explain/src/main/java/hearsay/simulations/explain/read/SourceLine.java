@@ -11,6 +11,16 @@ package hearsay.simulations.explain.read;
 public record SourceLine(
         String file, long number, long position, long loggedMillis, char role, String text) {
 
+    private static final int WORDING_LENGTH = 80;
+
+    /// Returns the start of the message without its numbers and IDs.
+    String wording() {
+        var wording = new StringBuilder();
+        for (int i = 0; i < text.length() && wording.length() < WORDING_LENGTH; i++)
+            if (Character.digit(text.charAt(i), 16) < 0) wording.append(text.charAt(i));
+        return wording.toString();
+    }
+
     /// Returns the place as `file:number`.
     public String location() {
         return Printable.of(file) + ":" + number;
