@@ -129,6 +129,7 @@ class ArchitectureIT {
                     "hearsay.simulations.campaign..",
                     "hearsay.simulations.preload..",
                     "hearsay.simulations.report..",
+                    "hearsay.simulations.rerun..",
                     "hearsay.simulations.runner..",
                     "hearsay.simulations.sim..",
                     "hearsay.simulations.specification..",

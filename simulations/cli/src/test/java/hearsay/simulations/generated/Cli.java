@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 /// Runs `hearsay` commands on drafts, in this JVM and in one directory.
 final class Cli {
 
+    /// A command makes second runs only if it has this option.
+    static final String SECOND_RUNS = "--second-runs";
+
     private static final int USAGE_ERROR = 64;
     private static final Pattern START = Pattern.compile("it runs from ([0-9.]+)");
 
@@ -79,7 +82,11 @@ final class Cli {
     JsonResult execute(String scenario, String... options) {
         Path file = directory.resolve("drawn.conf");
         TextFiles.write(file, List.of(scenario));
-        return JsonResult.run(concat(new String[] {"sim", file.toString()}, options));
+        String[] command = concat(new String[] {"sim", file.toString()}, options);
+        return JsonResult.run(
+                List.of(options).contains(SECOND_RUNS)
+                        ? command
+                        : concat(command, SECOND_RUNS, "0"));
     }
 
     /// Returns time 0 on the clock of the saved files. Only the refusal of a branch states it.

@@ -116,10 +116,12 @@ record TextAgreement(Answer answer, Findings findings) {
     }
 
     private void checkFailovers() {
+        boolean hasSentence = Pattern.compile("[Aa] replica takes over").matcher(text()).find();
+        boolean isInTimeline = Pattern.compile("replaced \\d+ as master").matcher(text()).find();
         require(
                 "failover in text and JSON",
-                Pattern.compile("[Aa] replica takes over").matcher(text()).find()
-                        == (count("failovers") > 0));
+                count("failovers") > 0 ? hasSentence || isInTimeline : !hasSentence);
+        checkTime("failover", "\\d replaced \\d+ after " + TIME, false);
         checkTime("failover", "[Aa] replica takes over after " + TIME, false);
         if (count("failovers") > 1)
             findings.requireEqual(

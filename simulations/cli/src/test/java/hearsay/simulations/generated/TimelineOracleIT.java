@@ -155,9 +155,10 @@ class TimelineOracleIT {
         void run() {
             for (JSONObject change : changes) {
                 node = change.getString("subject");
-                nanos = change.getLong("fromNanos");
                 reply = change.getString("reply");
-                if (reply.isEmpty() || mayHaveChangedMeanwhile()) continue;
+                if (reply.isEmpty()) continue;
+                nanos = change.getLong("untilNanos");
+                if (mayHaveChangedMeanwhile()) continue;
                 String text = change.getString("text");
                 if (text.contains("ROLE")) compareRole();
                 else if (text.contains("INFO replication")) compareReplication();

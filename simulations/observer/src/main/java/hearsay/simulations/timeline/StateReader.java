@@ -41,7 +41,8 @@ final class StateReader {
     private static final Pattern SET_SLOT =
             Pattern.compile("(?i)\\s*CLUSTER\\s+SETSLOT\\s+(\\d+)\\s+(\\w+)\\s*(\\S*)");
 
-    /// The line of a slower command stands at the time at which it was sent.
+    /// The line of a slower command stands at the time at which it was sent, and its change lasts
+    /// until the reply.
     private static final long SLOW_REPLY_NANOS = 1_000_000_000;
 
     private final States states = new States();
@@ -195,7 +196,7 @@ final class StateReader {
         states.add(
                 new Change(
                         sentNanos,
-                        sentNanos,
+                        nanos,
                         subject,
                         State.ACTION,
                         "",

@@ -102,6 +102,17 @@ public record Answer(
                         Cell.plain(shown)));
     }
 
+    /// Adds what second runs have shown.
+    public Answer withAdvice(List<String> advice, List<String> details) {
+        var more =
+                new Findings(
+                        findings.happened(),
+                        findings.clients(),
+                        Stream.concat(advice.stream(), findings.advice().stream()).toList(),
+                        Stream.concat(details.stream(), findings.details().stream()).toList());
+        return new Answer(headline, table, more, verdict, timelineHeading, timeline);
+    }
+
     /// Returns the doubts that a reader must see, apart from those in the headline and the table.
     public List<String> warnings() {
         var doubts =

@@ -52,25 +52,24 @@ final class ConnectionFindings {
         return sentences;
     }
 
-    /// Returns the client settings that would have helped, as sentence fragments.
-    List<String> remedies(List<Outage> outages) {
-        List<String> remedies = new ArrayList<>();
+    /// Returns the client settings that might have helped.
+    List<String> settingsToTry(List<Outage> outages) {
+        List<String> settings = new ArrayList<>();
         boolean ranTwice = isViolated(Invariants.RUNS_ONCE) || isViolated(Invariants.NOTHING_TWICE);
         if (ranTwice && clients.stream().anyMatch(ConnectionOptions::resend))
-            remedies.add(
-                    "a client that does not resend a command whose reply was lost (resend = no)");
-        if (outages.isEmpty()) return remedies;
+            settings.add("workloads.connection.resend=no");
+        if (outages.isEmpty()) return settings;
         if (outages.getFirst().isOngoing() && mayStayWithReplacedMaster())
-            remedies.add("a client that looks up its masters regularly (connection.refresh = 5s)");
+            settings.add("workloads.connection.refresh=5s");
         var modes = oldConnections();
         if (modes.contains(OldConnections.READONLY)
                 && outages.getFirst().isOngoing()
                 && clients.stream().anyMatch(client -> client.onReadOnly() == OnReadOnly.RETRY))
-            remedies.add("a client that reconnects after READONLY (on-readonly = reconnect)");
+            settings.add("workloads.connection.on-readonly=reconnect");
         if (modes.contains(OldConnections.SILENT)
                 && clients.stream().anyMatch(client -> client.socketTimeout().isEmpty()))
-            remedies.add("a client that closes a silent connection (socket-timeout = 1s)");
-        return remedies;
+            settings.add("workloads.connection.socket-timeout=1s");
+        return settings;
     }
 
     private boolean mayStayWithReplacedMaster() {

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 ///
 /// @param happened what the servers did
 /// @param clients what the clients saw
-/// @param advice what helps
+/// @param advice what second runs or a study have shown
 /// @param details the sentences that are shown only on request
 public record Findings(
         List<String> happened, List<String> clients, List<String> advice, List<String> details) {

@@ -35,9 +35,6 @@ import java.util.function.ToDoubleFunction;
 /// ```
 public final class OutcomeReport {
 
-    /// Further remedies are details, so that an answer fits on a screen.
-    private static final int MAX_REMEDIES = 2;
-
     private static final int MAX_LISTED_GUARANTEES = 8;
 
     /// Harm counts in all runs, as in the headline. Only `runs`, the conclusive ones, can show its
@@ -68,7 +65,7 @@ public final class OutcomeReport {
         return new Findings(
                 report.collect(report::reportServers),
                 report.collect(report::reportClients),
-                report.collect(report::reportAdvice),
+                List.of(),
                 report.collect(report::reportDetails));
     }
 
@@ -121,7 +118,9 @@ public final class OutcomeReport {
                                 "The number of lost writes depends on the load: here "
                                         + run.clientLoad()
                                         + "."));
-        addRemedies("What also helps: ", remedies().stream().skip(MAX_REMEDIES).toList());
+        List<String> ideas = all.isEmpty() ? List.of() : Courses.worstOf(all).remedies();
+        if (!ideas.isEmpty())
+            addSentence("Ideas that were not tried: " + String.join(", or ", ideas) + ".");
     }
 
     private void reportAlarms() {
@@ -484,31 +483,6 @@ public final class OutcomeReport {
         addSentence(
                 "%s restarted empty before a replica had taken over, and %s replicas copied the empty data set."
                         .formatted(String.join(", ", emptiedNodes), isSingle ? "its" : "their"));
-    }
-
-    private void reportAdvice() {
-        addRemedies("What helps: ", remedies().stream().limit(MAX_REMEDIES).toList());
-    }
-
-    private void addRemedies(String prefix, List<String> remedies) {
-        if (!remedies.isEmpty()) addSentence(prefix + String.join(", or ", remedies) + ".");
-    }
-
-    /// Returns those of one run, because the remedies of different runs may exclude each other. It
-    /// is the run whose alarms or losses the answer describes, or else that with the longest
-    /// outage.
-    private List<String> remedies() {
-        List<RunSummary> advised = runs.stream().filter(run -> !run.remedies().isEmpty()).toList();
-        var byHarm =
-                Comparator.comparingDouble((RunSummary run) -> run.lost().orElse(0))
-                        .thenComparingLong(run ->
-                                run.outages().isEmpty() ? 0 : run.outages().getFirst().nanos());
-        return runs.stream()
-                .filter(run -> !run.alarms().isEmpty())
-                .findFirst()
-                .or(() -> advised.stream().max(byHarm))
-                .map(RunSummary::remedies)
-                .orElse(List.of());
     }
 
     /// Formats nanoseconds as `8.7 s (median; 9.6 s at worst, with seed 3)`.

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 /// @param missedFailover why no replica took over, if one should have
 /// @param staleMaster the stale master that acknowledged the lost writes, if there was one
 /// @param emptyRestarts masters that restarted empty before a replica took over
-/// @param remedies possible remedies, as sentence fragments
+/// @param remedies ideas that no run has tried, as sentence fragments
 /// @param alarms sentences about bad outcomes that no invariant forbids
 /// @param lacksFailover whether a lost master was never replaced
 /// @param evidence the evidence that the run has for its metrics
@@ -61,7 +61,8 @@ public record RunSummary(
         MemoryFindings memory,
         Optional<RecoverySummary> recovery,
         List<Harm> harms,
-        Course course) {
+        Course course,
+        List<Suggestion> suggestions) {
 
     public RunSummary {
         guarantees = List.copyOf(guarantees);
@@ -82,6 +83,7 @@ public record RunSummary(
                                 harms, Harm.ofClients(lost, verdict.endsInOutage())));
         // Those of 6cb25b603 and earlier have no timeline.
         course = Objects.requireNonNullElse(course, Course.UNKNOWN);
+        suggestions = List.copyOf(Objects.requireNonNullElse(suggestions, List.of()));
         // Those of 6e5424234 and earlier also lack this field.
         memory = Objects.requireNonNullElse(memory, MemoryFindings.NONE);
     }
@@ -120,19 +122,15 @@ public record RunSummary(
 
         List<EmptyRestartDetector.EmptyRestart> emptyRestarts = EmptyRestartDetector.of(result);
         List<Mechanism> mechanisms = Mechanisms.of(result);
-        var advice = new AdviceCollector(result, mechanisms);
-        result.load()
-                .ifPresent(
-                        load -> advice.onRecovery(load.summary(), result.scenario().workloads()));
-        missedFailover.ifPresent(advice::onMissedFailover);
         boolean isLossPending = EmptyRestartDetector.lostOnlyAtFinalHealing(result, emptyRestarts);
-        if (!isLossPending && EmptyRestartDetector.lackedAof(result)) advice.onEmptyRestart();
-        staleMaster.ifPresent(advice::onStaleMaster);
-        advice.onFailovers(outages);
-        advice.onOutages(outages);
         var connections = new ConnectionFindings(result);
-        advice.onConnectionRemedies(connections.remedies(outages));
-
+        List<String> ideas =
+                Stream.concat(
+                                mechanisms.stream().map(Mechanism::remedy),
+                                missedFailover.map(MissedFailover::remedy).stream())
+                        .filter(idea -> !idea.isEmpty())
+                        .distinct()
+                        .toList();
         List<GuaranteeResult> guarantees = GuaranteeResult.of(result);
         List<String> alarms = AlarmDetector.of(result, outages, mechanisms);
         boolean hasProblems =
@@ -155,7 +153,7 @@ public record RunSummary(
                 missedFailover,
                 staleMaster,
                 emptyRestarts,
-                advice.suggestions(),
+                ideas,
                 Verdict.of(
                         result,
                         RunDoubts.of(result),
@@ -168,7 +166,8 @@ public record RunSummary(
                 MemoryFindings.of(result),
                 result.load().map(LoadReport::summary),
                 Harm.of(result.metrics(), isLossPending, mechanisms, guarantees),
-                Course.of(result));
+                Course.of(result),
+                Suggestions.of(result, mechanisms, outages));
     }
 
     private static boolean has(RunResult run, Evidence evidence) {

@@ -22,6 +22,7 @@ import hearsay.simulations.timeline.Timeline;
 import hearsay.simulations.traffic.Traffic;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /// Page data for one run, as a single JSON object.
 ///
@@ -54,6 +55,7 @@ public final class RunData implements PageData {
     private final PodNames pods;
 
     private final JsonObject extraMembers = new JsonObject();
+    private UnaryOperator<Answer> additions = UnaryOperator.identity();
 
     /// @param command the command that reproduces the run
     public RunData(RunResult result, String command) {
@@ -68,6 +70,11 @@ public final class RunData implements PageData {
     public RunData addMember(String name, String json) {
         extraMembers.put(name, new JsonObject.Raw(json));
         return this;
+    }
+
+    /// Sets what adds the results of second runs to the answer.
+    public void setAdditions(UnaryOperator<Answer> newAdditions) {
+        additions = newAdditions;
     }
 
     /// Adds the answer of the run with the scenario's fix.
@@ -107,7 +114,7 @@ public final class RunData implements PageData {
         if (scenario.world().isCluster())
             json.put("patience", scenario.world().nodeTimeout().toMillis());
         if (scenario.hasSteps()) json.put("steps", StepsData.of(result));
-        Answer answer = Answer.of(result);
+        Answer answer = additions.apply(Answer.of(result));
         Verdict verdict = answer.verdict();
         Readings readings = RunSummary.of(result).readings(result.metrics());
         return json.put("answer", pods.replacePorts(answer.sentences()))

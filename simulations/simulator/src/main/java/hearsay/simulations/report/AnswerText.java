@@ -6,6 +6,7 @@ import hearsay.simulations.answer.Headline;
 import hearsay.simulations.console.Table;
 import hearsay.simulations.console.Terminal;
 import hearsay.simulations.console.TerminalWriter;
+import hearsay.simulations.rerun.SecondRuns;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
@@ -25,7 +26,7 @@ public final class AnswerText {
     private static final int USUAL_TIMELINE_ROWS = 7;
     private static final Terminal SCREEN = new Terminal(100, false);
 
-    private final Answer answer;
+    private Answer answer;
     private final boolean showsAll;
     private final List<Table> tables = new ArrayList<>();
     private final List<String> footer = new ArrayList<>();
@@ -72,6 +73,11 @@ public final class AnswerText {
     /// Sets the sentences about a remedy that was tried, which follow the advice.
     public AnswerText remedy(List<String> sentences) {
         remedy = sentences;
+        return this;
+    }
+
+    public AnswerText secondRuns(SecondRuns runs) {
+        answer = runs.addTo(answer);
         return this;
     }
 

@@ -7,7 +7,6 @@ import hearsay.simulations.answer.Headline;
 import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.answer.MemoryFindings;
 import hearsay.simulations.answer.Outcome;
-import hearsay.simulations.answer.OutcomeReport;
 import hearsay.simulations.answer.RunRow;
 import hearsay.simulations.answer.StudyConclusion;
 import hearsay.simulations.answer.Tone;
@@ -21,10 +20,8 @@ import hearsay.simulations.metric.MemoryMetrics;
 import hearsay.simulations.page.Question;
 import hearsay.simulations.runner.Candidate;
 import hearsay.simulations.runner.Results;
-import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.text.ByteSizes;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -301,19 +298,10 @@ record SweepAnswer(Decision decision, List<MetricId> metrics) {
                     .get()
                     .describe(chosen.label(), results().verdict().outcome(), chosen.missesGoal());
         if (!decision.hasLimits() || !decision.recommended().isEmpty()) return List.of();
-        Decision.Row best =
-                Collections.min(
-                        decision.rows(),
-                        Comparator.comparing(row -> row.candidate().verdict().outcome()));
-        VariantResults worst = best.worstCase();
-        List<String> advice =
-                new ArrayList<>(OutcomeReport.findings(worst.summaries(), worst.rows()).advice());
-        conclusion.ifPresent(study ->
-                advice.addAll(
+        return conclusion
+                .map(study ->
                         study.describe(
-                                chosen.label(),
-                                results().verdict().outcome(),
-                                chosen.missesGoal())));
-        return advice;
+                                chosen.label(), results().verdict().outcome(), chosen.missesGoal()))
+                .orElse(List.of());
     }
 }

@@ -1,28 +1,35 @@
 package hearsay.simulations.scenario;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigList;
+import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOrigin;
+import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import hearsay.gossip.rules.RuleName;
 import hearsay.node.config.Directives;
 import hearsay.node.config.StockConfig;
 import hearsay.simulations.world.Origin;
 import hearsay.simulations.world.RulesPlan;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Lets `--set` and `--sweep` change the world of a scenario that has no parameter for it.
+/// Lets `--set` and `--sweep` change the world or the workloads of a scenario that has no parameter
+/// for them.
 public final class WorldSettings {
     private static final String BUILT_IN_RULES = "world.redis-conf.hearsay-rules";
+
+    private static final String WORKLOADS = "workloads";
 
     private WorldSettings() {}
 
     /// Returns the key that a name stands for; empty for a parameter and for an unknown name.
     public static Optional<String> pathOf(String name, Config parameters) {
         if (parameters.root().containsKey(name)) return Optional.empty();
-        if (name.matches("world(\\.[\\w-]+)+")) return Optional.of(name);
+        if (name.matches("(world|workloads)(\\.[\\w-]+)+")) return Optional.of(name);
         return switch (name) {
             case "version", "like", "places", "node-timeout", RulesPlan.KEY ->
                     Optional.of("world." + name);
@@ -60,6 +67,10 @@ public final class WorldSettings {
                             && setting.getValue().matches("\\d+");
             if (path.isEmpty()) continue;
             String value = setting.getValue() + (isMillis ? "ms" : "");
+            if (path.get().startsWith(WORKLOADS + ".")) {
+                changed = withWorkloadValue(changed, path.get(), value);
+                continue;
+            }
             if (!fileOrigin.yieldsToCopy()) value = withWrittenParts(changed, path.get(), value);
             changed =
                     withoutAliases(withCapacitySection(changed, path.get()), path.get())
@@ -69,6 +80,21 @@ public final class WorldSettings {
                                             value, "--set " + setting.getKey()));
         }
         return changed;
+    }
+
+    /// Sets a key in each workload. Without any, the reader reports that it expects a list.
+    private static Config withWorkloadValue(Config scenario, String path, String value) {
+        ConfigValue newValue = ConfigValueFactory.fromAnyRef(value, "--set " + path);
+        if (!(scenario.root().get(WORKLOADS) instanceof ConfigList workloads)
+                || workloads.isEmpty()) return scenario.withValue(path, newValue);
+        String key = path.substring(WORKLOADS.length() + 1);
+        List<ConfigValue> changed = new ArrayList<>();
+        for (ConfigValue workload : workloads)
+            changed.add(
+                    workload instanceof ConfigObject object
+                            ? object.toConfig().withValue(key, newValue).root()
+                            : workload);
+        return scenario.withValue(WORKLOADS, ConfigValueFactory.fromIterable(changed));
     }
 
     /// Spells out `capacity = 500`, which a setting of another key in that section would replace.

@@ -3,6 +3,7 @@ package hearsay.simulations.sim;
 import hearsay.simulations.report.AnswerText;
 import hearsay.simulations.report.OutputDirectory;
 import hearsay.simulations.report.ViolationFormatter;
+import hearsay.simulations.rerun.SecondRuns;
 import hearsay.simulations.runner.RunJournal;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.SeedResult;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /// Runs many seeds of one scenario for `sim` or `run`, and prints and writes their report.
@@ -36,15 +38,35 @@ public record CampaignRun(Variant variant, boolean showAll, PrintWriter out) {
                 .run(TerminalRunner.local(journal, errors), directory, results -> {});
     }
 
+    /// Makes the second runs of a finished campaign.
+    interface SecondRunner {
+        SecondRuns run(VariantResults first) throws IOException, InterruptedException;
+    }
+
+    record Finished(VariantResults results, SecondRuns secondRuns) {}
+
     /// @param onResults also receives those of an interrupted campaign
     public VariantResults run(
             TerminalRunner runner, Optional<Path> directory, Consumer<VariantResults> onResults)
             throws IOException, InterruptedException {
+        return run(runner, directory, onResults, first -> SecondRuns.NONE).results();
+    }
+
+    Finished run(
+            TerminalRunner runner,
+            Optional<Path> directory,
+            Consumer<VariantResults> onResults,
+            SecondRunner secondRunner)
+            throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
+        var secondRuns = new AtomicReference<>(SecondRuns.NONE);
         TerminalRunner.Reporter reporter =
                 results -> {
                     onResults.accept(results.first());
-                    print(results.first(), (System.nanoTime() - startNanos) / 1e9);
+                    print(
+                            results.first(),
+                            secondRuns.get(),
+                            (System.nanoTime() - startNanos) / 1e9);
                     if (directory.isEmpty()) return;
                     new OutputDirectory(directory.get())
                             .write(
@@ -52,15 +74,22 @@ public record CampaignRun(Variant variant, boolean showAll, PrintWriter out) {
                                     /* hasPlots= */ isComplete(results.first().runs()));
                     out.printf("written to %s%n", directory.get()).flush();
                 };
-        return runner.run(List.of(variant), /* isChoice= */ false, reporter).first();
+        VariantResults results =
+                runner.run(
+                                List.of(variant),
+                                /* isChoice= */ false,
+                                finished -> secondRuns.set(secondRunner.run(finished.first())),
+                                reporter)
+                        .first();
+        return new Finished(results, secondRuns.get());
     }
 
     private boolean isComplete(List<SeedResult> runs) {
         return runs.size() == variant.seeds().count();
     }
 
-    private void print(VariantResults results, double seconds) {
-        AnswerText text = AnswerText.of(results, showAll);
+    private void print(VariantResults results, SecondRuns secondRuns, double seconds) {
+        AnswerText text = AnswerText.of(results, showAll).secondRuns(secondRuns);
         if (!showAll && isComplete(results.runs()))
             results.firstFailure()
                     .filter(run -> run.hash() != 0 && !run.verdict().violated().isEmpty())

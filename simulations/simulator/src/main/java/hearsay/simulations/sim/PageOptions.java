@@ -6,6 +6,7 @@ import hearsay.simulations.page.ReportOption;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.report.SeedsPage;
+import hearsay.simulations.rerun.SecondRuns;
 import hearsay.simulations.runner.VariantResults;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -49,11 +50,16 @@ final class PageOptions {
     }
 
     /// Writes or serves the page for many seeds.
-    void show(VariantResults results, CommandLineBuilder command, PrintWriter out)
+    void show(
+            VariantResults results,
+            SecondRuns secondRuns,
+            CommandLineBuilder command,
+            PrintWriter out)
             throws IOException {
         if (!report.isRequested() && !watch) return;
         var seeds = new SeedsPage(results, command);
         ManyRunsData page = seeds.toPage();
+        page.setAnswer(secondRuns.addTo(results.answer()));
         if (report.isRequested()) {
             seeds.embedWorstRuns(page);
             report.write(page, out);

@@ -23,6 +23,7 @@ import hearsay.simulations.report.OutputDirectory;
 import hearsay.simulations.report.ResultJson;
 import hearsay.simulations.report.SecondRun;
 import hearsay.simulations.report.ViolationFormatter;
+import hearsay.simulations.rerun.SecondRuns;
 import hearsay.simulations.runner.Experiment;
 import hearsay.simulations.runner.RunJournal;
 import hearsay.simulations.runner.SeedRange;
@@ -145,6 +146,7 @@ public final class SimCommand implements Callable<Integer> {
     private List<String> faults = new ArrayList<>();
 
     @Mixin private AskOptions ask = new AskOptions();
+    @Mixin private SecondRunOptions secondRunOptions = new SecondRunOptions();
 
     @Option(
             names = "--save",
@@ -206,6 +208,7 @@ public final class SimCommand implements Callable<Integer> {
         if (seed != null && seeds != null) throw usageError("Use either --seed or --seeds.");
         if (threadCount.orElse(1) < 1)
             throw usageError("--parallel must be at least 1, but was " + threadCount.get() + ".");
+        secondRunOptions.check(spec);
         checkBranch();
         checkRunOn();
         checkOutput();
@@ -412,7 +415,9 @@ public final class SimCommand implements Callable<Integer> {
         }
         RunResult result = runs.getFirst();
         long elapsedNanos = System.nanoTime() - startNanos;
-        AnswerText text = AnswerText.of(result, showAll);
+        SecondRuns secondRuns =
+                runAgain(VariantResults.of(List.of(result)), scenario.fix().isEmpty());
+        AnswerText text = AnswerText.of(result, showAll).secondRuns(secondRuns);
         Optional<SecondRun> second =
                 scenario.fix().map(fix -> new SecondRun(fix, result, runs.getLast()));
         if (second.isPresent()) {
@@ -453,6 +458,7 @@ public final class SimCommand implements Callable<Integer> {
                         options.commandLineBuilder(scenarioName).replayCommand(seedValue));
         CommandLineBuilder command = options.commandLineBuilder(scenarioName);
         var page = new RunData(result, command.simCommand(seedValue));
+        page.setAdditions(secondRuns::addTo);
         second.ifPresent(run -> page.addSecondRun(run.summary()));
         pageOptions.show(page, command, writer());
         return code;
@@ -523,9 +529,14 @@ public final class SimCommand implements Callable<Integer> {
     }
 
     private int runSeeds(Scenario scenario, SeedRange range) throws Exception {
-        VariantResults results =
+        CampaignRun.Finished campaign =
                 new CampaignRun(Variant.of(scenario, range), showAll, writer())
-                        .run(runner(), Optional.ofNullable(outputDirectory), this::putJson);
+                        .run(
+                                runner(),
+                                Optional.ofNullable(outputDirectory),
+                                this::putJson,
+                                first -> runAgain(first, /* triesRemedies= */ true));
+        VariantResults results = campaign.results();
         if (!showAll)
             results.firstFailure()
                     .ifPresent(run ->
@@ -534,8 +545,26 @@ public final class SimCommand implements Callable<Integer> {
                                                     + options.commandLineBuilder(scenarioName)
                                                             .replayCommand(run.seed())));
         showViolations(scenario.withoutCriteria(), results.runs());
-        pageOptions.show(results, options.commandLineBuilder(scenarioName), writer());
+        pageOptions.show(
+                results, campaign.secondRuns(), options.commandLineBuilder(scenarioName), writer());
         return results.verdict().exitCode();
+    }
+
+    private SecondRuns runAgain(VariantResults first, boolean triesRemedies)
+            throws IOException, InterruptedException {
+        SecondRuns runs =
+                secondRunOptions.run(
+                        first,
+                        changes -> {
+                            var settings = new TreeMap<>(options.settings());
+                            settings.putAll(changes);
+                            return options.loadScenario(scenarioName, settings);
+                        },
+                        triesRemedies,
+                        Math.min(threadCount.orElse(WorldPool.CORES), WorldPool.CORES),
+                        errors());
+        JsonReport.put(writer(), "secondRuns", runs.toJson());
+        return runs;
     }
 
     private void putJson(VariantResults results) {

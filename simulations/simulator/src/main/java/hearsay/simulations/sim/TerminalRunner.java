@@ -39,6 +39,16 @@ public record TerminalRunner(
     /// @param report receives the results, also those of an interrupted experiment
     public Results run(List<Variant> variants, boolean isChoice, Reporter report)
             throws IOException, InterruptedException {
+        return run(variants, isChoice, results -> {}, report);
+    }
+
+    /// Work between the last run and the report. After Ctrl-C, the report comes without it.
+    interface Sequel {
+        void accept(Results results) throws IOException, InterruptedException;
+    }
+
+    Results run(List<Variant> variants, boolean isChoice, Sequel sequel, Reporter report)
+            throws IOException, InterruptedException {
         Variant first = variants.getFirst();
         int runCount = variants.stream().mapToInt(variant -> variant.seeds().count()).sum();
         // Real processes show the progress of each run themselves.
@@ -57,6 +67,8 @@ public record TerminalRunner(
             try (var hook =
                     InterruptHook.open(() -> reportPartial(experiment.interrupt(), bar, report))) {
                 results = experiment.run();
+                bar.close();
+                sequel.accept(results);
             }
             InterruptHook.awaitExitIfInterrupted();
         }

@@ -1,7 +1,9 @@
 package hearsay.simulations.answer;
 
+import static hearsay.simulations.rerun.AdviceFixture.advice;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import java.util.TreeMap;
@@ -32,9 +34,9 @@ class CausesTest {
 
     @Test
     void no_timeout_is_a_remedy_for_clients_that_stay_with_a_paused_master() {
-        assertThat(answer("", "{ at = 1s, pause = 7000 }"))
-                .contains("connection.refresh")
-                .doesNotContain("longer than the pause", "timeout below");
+        assertThat(advice(run("", "{ at = 1s, pause = 7000 }")))
+                .contains("What helps: --set workloads.connection.refresh=5s")
+                .doesNotContain("timeout=");
     }
 
     @Test
@@ -59,13 +61,16 @@ class CausesTest {
     }
 
     private static String answer(String world, String faults) {
+        return String.join("\n", OutcomeReport.of(run(world, faults)));
+    }
+
+    private static RunResult run(String world, String faults) {
         String text =
                 """
                 about = test, lasts = 8s, settles = 3s, world { node-timeout = 1s, %s }, faults = [%s]
                 workloads = [{ kind = sets, reads = 0, rate = 20, retry.attempts = 1 }]
                 """
                         .formatted(world, faults);
-        var run = ScenarioRun.of(ScenarioFile.read(text, "test.conf", new TreeMap<>()), 1);
-        return String.join("\n", OutcomeReport.of(run));
+        return ScenarioRun.of(ScenarioFile.read(text, "test.conf", new TreeMap<>()), 1);
     }
 }

@@ -1,5 +1,6 @@
 package hearsay.simulations.answer;
 
+import static hearsay.simulations.rerun.AdviceFixture.advice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.check.Evidence;
@@ -70,7 +71,8 @@ class OutcomeReportTest {
                 MemoryFindings.NONE,
                 Optional.empty(),
                 List.of(),
-                Course.UNKNOWN);
+                Course.UNKNOWN,
+                List.of());
     }
 
     @Test
@@ -173,16 +175,20 @@ class OutcomeReportTest {
         assertThat(summarizeWithFault("{ at = 3s, crash = 7000, for = 200ms }"))
                 .anyMatch(sentence -> sentence.contains("7000 is back before a majority"))
                 .contains(
-                        "7000 restarted empty before a replica had taken over, and its replicas copied the empty data set.",
-                        "What helps: nodes that write to disk (appendonly yes), or a master that stays down until a"
-                                + " replica has taken over.");
+                        "7000 restarted empty before a replica had taken over, and its replicas copied the empty data set.");
+        assertThat(advice(runWithFault("{ at = 3s, crash = 7000, for = 200ms }")))
+                .containsPattern(
+                        "What helps: .*appendonly=yes cuts the lost writes from \\d+ to 0");
     }
 
     @Test
-    void advises_a_longer_timeout_if_the_replaced_master_was_only_paused() throws Exception {
-        assertThat(summarizeWithFault("{ at = 2s, pause = 7000, for = 6s }"))
-                .anyMatch(sentence -> sentence.contains("timeout that is longer than the pause"))
-                .noneMatch(sentence -> sentence.contains("timeout below"));
+    void tries_a_longer_timeout_if_the_replaced_master_was_only_paused() throws Exception {
+        assertThat(
+                        RunSummary.of(runWithFault("{ at = 2s, pause = 7000, for = 6s }"))
+                                .suggestions()
+                                .getFirst()
+                                .settings())
+                .containsEntry("world.node-timeout", "8s");
     }
 
     @Test
@@ -190,8 +196,7 @@ class OutcomeReportTest {
         assertThat(summarizeWithFault("{ at = 3s, crash = \"7000, 7001\", for = 5s }"))
                 .contains(
                         "No replica can take over: 2 of 3 masters are down, and only a majority of them can elect one.",
-                        "What helps: spreading the masters so that no single failure affects half of them, or nodes that write"
-                                + " to disk (appendonly yes).");
+                        "Ideas that were not tried: spreading the masters so that no single failure affects half of them.");
     }
 
     @Test
@@ -328,7 +333,11 @@ class OutcomeReportTest {
                 + answer.verdict().doubts(Doubt.Level.WARNING);
     }
 
-    private static List<String> summarizeWithFault(String fault) throws Exception {
+    private static List<String> summarizeWithFault(String fault) {
+        return OutcomeReport.of(runWithFault(fault));
+    }
+
+    private static RunResult runWithFault(String fault) {
         String text =
                 """
                 about = "Something goes wrong", lasts = 10s, settles = 5s
@@ -336,8 +345,7 @@ class OutcomeReportTest {
                 faults = [%s]
                 """
                         .formatted(fault);
-        return OutcomeReport.of(
-                ScenarioRun.of(ScenarioFile.read(text, "it.conf", new TreeMap<>()), 1));
+        return ScenarioRun.of(ScenarioFile.read(text, "it.conf", new TreeMap<>()), 1);
     }
 
     @Test

@@ -81,8 +81,6 @@ class SavedPageIT {
         assertThat(browser.text("#answer h1")).isEqualTo("kill-master");
         assertThat(browser.text("#answer .findings"))
                 .contains("refuses writes for", "The timeline");
-        assertThat(browser.text("#answer .advice"))
-                .startsWith("What helps: a cluster-node-timeout below 2.0 s");
         assertThat(browser.text("#cluster .now")).contains("7000 killed");
         assertThat(browser.texts("#cluster .node .below")).contains("down");
     }

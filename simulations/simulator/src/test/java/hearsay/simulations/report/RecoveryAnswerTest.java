@@ -1,9 +1,12 @@
 package hearsay.simulations.report;
 
+import static hearsay.simulations.rerun.AdviceFixture.advice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.OutcomeReport;
+import hearsay.simulations.answer.RunSummary;
+import hearsay.simulations.answer.Suggestion;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.page.RunData;
@@ -98,9 +101,8 @@ class RecoveryAnswerTest {
     void a_collapse_is_not_blamed_on_a_failover_that_was_never_due() {
         RunResult run = run(STORM, "world.node-timeout = 15s", "world.replicas=1");
 
-        assertThat(answer(run))
-                .contains("What helps: fewer attempts")
-                .doesNotContain("take over", "does not recover");
+        assertThat(advice(run)).contains("What helps: --set workloads.retry.attempts=1");
+        assertThat(answer(run)).doesNotContain("take over", "does not recover");
     }
 
     @Test
@@ -196,15 +198,12 @@ class RecoveryAnswerTest {
                         "{ at = 500ms, pause = 7000, for = 1s }");
 
         assertThat(answer(run))
-                .contains(
-                        "The service stays down",
-                        "At half the capacity the service stays down",
-                        "fewer attempts")
-                .doesNotContain("a replica for each master");
+                .contains("The service stays down", "At half the capacity the service stays down");
+        assertThat(advice(run)).contains("retry.attempts=1").doesNotContain("world.replicas");
     }
 
     @Test
-    void a_connection_storm_is_helped_by_open_connections() {
+    void a_connection_storm_suggests_open_connections() {
         RunResult run =
                 runStandalone(
                         "{ commands = 100, connection = 30ms }",
@@ -212,7 +211,8 @@ class RecoveryAnswerTest {
                         ONCE + ", connection.mode = pooled",
                         "{ at = 1s, pause = 7000, for = 1s }");
 
-        assertThat(answer(run)).contains("What helps: connections that stay open");
+        assertThat(RunSummary.of(run).suggestions())
+                .contains(Suggestion.of("workloads.connection.mode=shared"));
     }
 
     @Test

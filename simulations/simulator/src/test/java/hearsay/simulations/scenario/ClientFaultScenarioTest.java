@@ -1,5 +1,6 @@
 package hearsay.simulations.scenario;
 
+import static hearsay.simulations.rerun.AdviceFixture.advice;
 import static hearsay.simulations.scenario.ScenarioFixture.answer;
 import static hearsay.simulations.scenario.ScenarioFixture.failedInvariants;
 import static hearsay.simulations.scenario.ScenarioFixture.metric;
@@ -45,7 +46,8 @@ class ClientFaultScenarioTest {
 
         assertThat(failedInvariants(result)).containsExactly("nothing-twice", "runs-once");
         assertThat(answer(result))
-                .contains("Client faults hit 2 commands.", "2 repeated executions", "resend = no");
+                .contains("Client faults hit 2 commands.", "2 repeated executions");
+        assertThat(advice(result)).contains("What helps: --set workloads.connection.resend=no");
         assertThat(((InvariantResult.Violated) result.verdicts().getLast()).text())
                 .matches(
                         "INCR counter:\\d was executed on 7000 at .* \\(reply lost\\), and again on 7000 .*");

@@ -1,5 +1,6 @@
 package hearsay.simulations.scenario;
 
+import static hearsay.simulations.rerun.AdviceFixture.advice;
 import static hearsay.simulations.scenario.ScenarioFixture.answer;
 import static hearsay.simulations.scenario.ScenarioFixture.failedInvariants;
 import static hearsay.simulations.scenario.ScenarioFixture.metric;
@@ -107,7 +108,7 @@ class LibraryScenarioTest {
                                     + "world.redis-conf.cluster-require-full-coverage = no, faults = [{ at = 200ms, pause = 7000 }]");
 
             assertThat(MetricId.OUTAGE.read(result.metrics()).isNever()).as(world).isEqualTo(stays);
-            assertThat(answer(result).contains("connection.refresh")).as(world).isEqualTo(stays);
+            assertThat(advice(result).contains("connection.refresh")).as(world).isEqualTo(stays);
             assertThat(failedInvariants(result)).isEmpty();
         }
     }

@@ -1,5 +1,6 @@
 package hearsay.simulations.scenario;
 
+import static hearsay.simulations.rerun.AdviceFixture.advice;
 import static hearsay.simulations.scenario.ScenarioFixture.answer;
 import static hearsay.simulations.scenario.ScenarioFixture.failedInvariants;
 import static hearsay.simulations.scenario.ScenarioFixture.metric;
@@ -50,7 +51,11 @@ class ManagedPrimaryScenarioTest {
         assertThat(metric(MetricId.FAILOVERS, result)).isEqualTo(1);
         assertThat(metric(MetricId.LOST_WRITES, result)).isZero();
         if (remedy.isEmpty()) assertThat(answer(result)).doesNotContain("does not recover");
-        else assertThat(answer(result)).contains("does not recover", remedy);
+        else
+            assertThat(answer(result) + advice(result))
+                    .contains(
+                            "does not recover",
+                            "What helps: --set workloads.connection." + remedy.replace(" ", ""));
         assertThat(saveAndLoad(scenario)).isEqualTo(scenario);
     }
 

@@ -1,5 +1,6 @@
 package hearsay.simulations.scenario;
 
+import static hearsay.simulations.rerun.AdviceFixture.advice;
 import static hearsay.simulations.scenario.ScenarioFixture.answer;
 import static hearsay.simulations.scenario.ScenarioFixture.failedInvariants;
 import static hearsay.simulations.scenario.ScenarioFixture.metric;
@@ -105,7 +106,8 @@ class RetryScenarioTest {
                                 + "invariants.runs-once.command = INCR");
 
         assertThat(failedInvariants(result)).containsExactly("runs-once");
-        assertThat(answer(result)).contains("may be applied twice", "resend = no");
+        assertThat(answer(result)).contains("may be applied twice");
+        assertThat(advice(result)).contains("What helps: --set workloads.connection.resend=no");
     }
 
     @Test

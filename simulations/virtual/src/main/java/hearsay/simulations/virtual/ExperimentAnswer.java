@@ -22,6 +22,7 @@ import hearsay.simulations.report.OutputDirectory;
 import hearsay.simulations.report.SeedsPage;
 import hearsay.simulations.report.SweepReport;
 import hearsay.simulations.report.ViolationFormatter;
+import hearsay.simulations.rerun.SecondRuns;
 import hearsay.simulations.runner.Candidate;
 import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.SeedResult;
@@ -40,13 +41,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// The results of an experiment, in the types that the test kit shares with the simulator.
 ///
 /// @param rule present for a protocol test
+/// @param secondRuns makes them when a text or a page is first asked for
 record ExperimentAnswer(
-        Results results, Sweep sweep, CommandLineBuilder commands, Optional<RuleResult> rule)
+        Results results,
+        Sweep sweep,
+        CommandLineBuilder commands,
+        Optional<RuleResult> rule,
+        Supplier<SecondRuns> secondRuns)
         implements Experiments.Answer {
 
     @Override
@@ -82,6 +89,7 @@ record ExperimentAnswer(
         if (rule.isPresent()) return describe(rule.get());
         if (!isCampaign()) return sweepReport().summary() + describeFirstFailure();
         return AnswerText.of(point(), /* showsAll= */ false)
+                        .secondRuns(secondRuns.get())
                         .table(new MetricTable(point().runs()).toTable())
                 + describeFirstFailure();
     }
@@ -156,7 +164,7 @@ record ExperimentAnswer(
                                     isCampaign()
                                             ? "This experiment has no sweep."
                                             : describePoints()));
-        return new ExperimentAnswer(Results.ofEach(points), sweep, commands, rule);
+        return new ExperimentAnswer(Results.ofEach(points), sweep, commands, rule, secondRuns);
     }
 
     @Override
@@ -246,6 +254,7 @@ record ExperimentAnswer(
         }
         var seeds = new SeedsPage(point(), commandsOf(point().variant()));
         ManyRunsData page = seeds.toPage();
+        page.setAnswer(secondRuns.get().addTo(point().answer()));
         seeds.embedWorstRuns(page);
         return page;
     }

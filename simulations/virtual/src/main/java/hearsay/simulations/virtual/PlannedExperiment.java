@@ -13,12 +13,14 @@ import hearsay.simulations.limit.LimitSyntax;
 import hearsay.simulations.museum.KnownBug;
 import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.report.OutputDirectory;
+import hearsay.simulations.rerun.SecondRuns;
 import hearsay.simulations.runner.Experiment;
 import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.RunJournal;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.Sweep;
 import hearsay.simulations.runner.Variant;
+import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.runner.WorldPool;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
@@ -29,12 +31,17 @@ import hearsay.simulations.specification.ProtocolTest;
 import hearsay.simulations.specification.RuleRuns;
 import hearsay.simulations.specification.TestedServer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Builds and runs the experiment that a user's program has described.
@@ -81,9 +88,40 @@ record PlannedExperiment(Plan plan) {
                         results,
                         sweep,
                         commandOf(variants, plan.scenario(), all(Option.SERVER)),
-                        Optional.empty());
+                        Optional.empty(),
+                        lazySecondRuns(results.first(), programs));
         if (directory.isPresent()) answer.save(directory.get());
         return answer;
+    }
+
+    /// Most tests pass without printing their answer, and so need no second runs.
+    private Supplier<SecondRuns> lazySecondRuns(
+            VariantResults first, List<Optional<ServerProgram>> programs) {
+        var made = new AtomicReference<SecondRuns>();
+        return () -> {
+            if (made.get() == null) made.set(runAgain(first, programs));
+            return Objects.requireNonNull(made.get());
+        };
+    }
+
+    private SecondRuns runAgain(VariantResults first, List<Optional<ServerProgram>> programs) {
+        try {
+            return SecondRuns.of(
+                    first,
+                    changes -> {
+                        SortedMap<String, String> settings = settings();
+                        settings.putAll(changes);
+                        return load(settings, programs);
+                    },
+                    OptionalInt.empty(),
+                    /* triesRemedies= */ true,
+                    variants -> experimentOf(variants).run().variants());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return SecondRuns.NONE;
+        }
     }
 
     private Scenario load(
@@ -138,7 +176,8 @@ record PlannedExperiment(Plan plan) {
                 results,
                 new Sweep(List.of(), settings),
                 command,
-                Optional.of(runs.resultOf(results.first())));
+                Optional.of(runs.resultOf(results.first())),
+                () -> SecondRuns.NONE);
     }
 
     private Experiment experimentOf(List<Variant> variants) {

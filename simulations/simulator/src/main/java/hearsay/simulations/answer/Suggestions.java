@@ -1,0 +1,139 @@
+package hearsay.simulations.answer;
+
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.recovery.LoadReport;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.shard.ShardHistory.Failover;
+import hearsay.simulations.status.Durability;
+import hearsay.simulations.workload.RetryOptions;
+import hearsay.simulations.workload.Workload;
+import hearsay.simulations.world.WorldPlan;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Derives from a run the settings that are worth a second run, the most promising first. A wrong
+/// guess costs only that run.
+final class Suggestions {
+    private static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
+    private static final String PODS = "world.kubernetes.";
+
+    private final RunResult result;
+    private final WorldPlan world;
+    private final Set<Suggestion> found = new LinkedHashSet<>();
+
+    private Suggestions(RunResult result) {
+        this.result = result;
+        world = result.scenario().world();
+    }
+
+    static List<Suggestion> of(RunResult result, List<Mechanism> mechanisms, List<Outage> outages) {
+        var all = new Suggestions(result);
+        result.scenario().fix().ifPresent(fix -> all.found.add(new Suggestion(fix.settings(), "")));
+        mechanisms.forEach(mechanism -> all.suggestAgainst(mechanism.kind()));
+        all.suggestAgainstBacklog();
+        if (MetricId.LOST_WRITES.find(result.metrics()).orElse(0) > 0) all.suggestAgainstLoss();
+        new ConnectionFindings(result).settingsToTry(outages).forEach(all::add);
+        all.suggestFasterFailover();
+        return List.copyOf(all.found);
+    }
+
+    private void suggestAgainst(Mechanism.Kind mechanism) {
+        switch (mechanism) {
+            case PROBE_KILL -> {
+                add(PODS + "liveness.check=responds");
+                add(PODS + "liveness.failures=30");
+            }
+            case READY_TOO_EARLY -> add(PODS + "readiness.check=synced");
+            case GRACE_PERIOD_KILL ->
+                    world.platform()
+                            .kubernetes()
+                            .map(pods -> Quantities.of(pods.gracePeriod().multipliedBy(4)))
+                            .ifPresent(period -> add(PODS + "grace-period=" + period));
+            case SHARD_EVICTED, MAJORITY_EVICTED, UNFINISHED ->
+                    add(PODS + "budget.max-unavailable=1", PODS + "budget.scope=all");
+            case STALE_ADDRESSES, ADDRESS_REUSED -> {
+                add(PODS + (world.isCluster() ? "post-start=meet" : "announce=hostname"));
+                add(PODS + "address=kept");
+            }
+            case STALE_NAME -> add("world.dns.ttl=2s", "world.dns.client-ttl=0s");
+            case RETURNED_EMPTY -> add(PODS + "volume=kept");
+            case SYNC_LOOP -> {
+                add("client-output-buffer-limit=replica 0 0 0");
+                add("repl-timeout=" + 5 * world.longestSeconds("repl-timeout", 60).toSeconds());
+            }
+            case STALL_FAILOVER -> suggestTimeout(world.detectionTimeout().multipliedBy(8));
+            case OUT_OF_MEMORY ->
+                    world.memoryLimitOf(world.firstPort())
+                            .ifPresent(limit -> add("world.memory=%smb".formatted(limit >> 19)));
+            case UNDONE_COMMAND -> {}
+        }
+    }
+
+    private void suggestAgainstBacklog() {
+        if (result.load()
+                .map(LoadReport::summary)
+                .filter(recovery -> recovery.downCount() > 0 && recovery.backlog().remains())
+                .isEmpty()) return;
+        List<Workload> workloads = result.scenario().workloads();
+        if (workloads.stream()
+                .flatMap(each -> each.retry().stream())
+                .anyMatch(retry -> retry.attempts() > 1)) add("workloads.retry.attempts=1");
+        if (workloads.stream().anyMatch(each -> !each.connection().isShared()))
+            add("workloads.connection.mode=shared");
+        if (workloads.stream()
+                .flatMap(each -> each.retry().stream())
+                .anyMatch(RetryOptions::reconnect)) add("workloads.retry.reconnect=no");
+        world.platform()
+                .capacity()
+                .commands()
+                .ifPresent(rate -> add("world.capacity.commands=" + Math.round(2 * rate)));
+    }
+
+    private void suggestAgainstLoss() {
+        boolean hasFiles = !world.durabilityOf(world.firstPort()).equals(Durability.NONE);
+        if (EmptyRestartDetector.lackedAof(result)
+                || (hasFiles && result.shards().failovers().isEmpty()))
+            add("appendonly=yes", "appendfsync=always");
+        if (StaleMaster.of(result).filter(StaleMaster::wasPartitioned).isEmpty()) return;
+        for (int count = 1; count <= Math.min(2, world.replicas()); count++)
+            found.add(
+                    Suggestion.of("min-replicas-to-write=" + count, "min-replicas-max-lag=1")
+                            .pricedBy("choose-min-replicas"));
+    }
+
+    private void suggestFasterFailover() {
+        if (world.isStandalone() || world.managed().isPresent()) return;
+        List<Failover> failovers = result.shards().failovers();
+        if (result.shards().findMissedFailover().isPresent()) {
+            if (world.replicas() == 0) add("world.replicas=1");
+            if (world.isCluster() && world.masters() < 3) add("world.masters=3");
+        }
+        Duration timeout = world.detectionTimeout();
+        if (failovers.stream().anyMatch(Failover::isNeedless))
+            suggestTimeout(timeout.multipliedBy(4));
+        if (failovers.stream().anyMatch(each -> each.cause().callsForFailover())
+                && timeout.compareTo(MIN_TIMEOUT) > 0)
+            suggestTimeout(
+                    Collections.max(List.of(timeout.dividedBy(3).withNanos(0), MIN_TIMEOUT)));
+        // This changes only what the other shards do, which a headline has only through a limit.
+        if (world.isCluster()
+                && !failovers.isEmpty()
+                && !result.scenario().criteria().limits().isEmpty())
+            add("cluster-require-full-coverage=no");
+    }
+
+    private void suggestTimeout(Duration timeout) {
+        String key = world.isCluster() ? "world.node-timeout" : "world.sentinels.down-after";
+        found.add(
+                Suggestion.of(key + "=" + Quantities.of(timeout))
+                        .pricedBy(world.isCluster() ? "choose-node-timeout" : "choose-down-after"));
+    }
+
+    private void add(String... settings) {
+        found.add(Suggestion.of(settings));
+    }
+}

@@ -1,0 +1,211 @@
+package hearsay.simulations.rerun;
+
+import hearsay.simulations.answer.Harm;
+import hearsay.simulations.answer.Harms;
+import hearsay.simulations.answer.LimitResult;
+import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.answer.RunSummary;
+import hearsay.simulations.answer.Suggestion;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Reading;
+import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.VariantResults;
+import hearsay.simulations.world.Hardware;
+import hearsay.simulations.world.WorldPlan;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+
+/// Plans the trials of the numbers that a scenario leaves to Hearsay, and of its duration.
+/// docs/reference/second-runs.md gives the source of each value.
+final class Assumptions {
+    private static final double MAX_FRAGMENTATION = 1.5;
+    private static final int LONGER = 3;
+
+    /// A slow disk splits the votes in only some of the runs.
+    private static final int DISK_SEEDS = 12;
+
+    private static final int LATENCY_SEEDS = 3;
+
+    private final VariantResults first;
+    private final WorldPlan world;
+    private final List<Trial> trials = new ArrayList<>();
+
+    private Assumptions(VariantResults first) {
+        this.first = first;
+        world = first.scenario().world();
+    }
+
+    static List<Trial> of(VariantResults first) {
+        var assumptions = new Assumptions(first);
+        assumptions.planFragmentation();
+        assumptions.planDuration();
+        assumptions.planHardware();
+        return assumptions.trials;
+    }
+
+    /// Tries the ratio at which the fullest node would reach its limit.
+    private void planFragmentation() {
+        if (world.platform()
+                .data()
+                .filter(data -> data.shape().fragmentation().isPresent())
+                .isPresent()) return;
+        first.runs().getFirst().runSummary().stream()
+                .flatMap(run -> run.memory().peak().stream())
+                .map(peak ->
+                        1.0
+                                + (double) (peak.limit() - peak.use().total())
+                                        / (peak.use().data() + peak.use().secondDataSet()))
+                .filter(ratio -> ratio <= MAX_FRAGMENTATION)
+                .map(ratio -> String.format(Locale.ROOT, "%.2f", ratio + 0.006))
+                .forEach(ratio ->
+                        plan(
+                                "a fragmentation of " + ratio,
+                                "world.data.fragmentation=" + ratio,
+                                1,
+                                1));
+    }
+
+    private void planHardware() {
+        double failovers = worst(MetricId.FAILOVERS, first.runs());
+        boolean hasRivals =
+                failovers > 1 || (failovers > 0 && (world.replicas() > 1 || !world.isCluster()));
+        boolean hasLimits = !first.scenario().criteria().limits().isEmpty();
+        if (!hasRivals && !hasLimits) return;
+        int count = first.runs().size();
+        if (world.hardware().sync().equals(Hardware.DEFAULT.sync()))
+            plan(
+                    "an fsync of 2 to 8 ms",
+                    "world.disk.sync=2ms..8ms",
+                    Math.min(count, hasRivals ? DISK_SEEDS : LATENCY_SEEDS),
+                    hasRivals ? count : 1);
+        if (world.hardware().latency().equals(Hardware.DEFAULT.latency()))
+            plan(
+                    "a latency of 1 to 3 ms",
+                    "world.network.latency=1ms..3ms",
+                    Math.min(count, LATENCY_SEEDS),
+                    1);
+    }
+
+    private void plan(String description, String setting, int minSeeds, int maxSeeds) {
+        var settings = Suggestion.of(setting).settings();
+        String condition = "With %s (%s), ".formatted(description, Trial.describe(settings));
+        trials.add(
+                new Trial(
+                        Trial.Purpose.ASSUMPTION,
+                        settings,
+                        minSeeds,
+                        Math.max(minSeeds, maxSeeds),
+                        1,
+                        after -> judge(condition, after)));
+    }
+
+    private Trial.Finding judge(String condition, VariantResults after) {
+        List<String> changes = new ArrayList<>(describeSlowFailovers(after.runs()));
+        changes.addAll(findNewDamage(first, after.runs()));
+        for (LimitResult limit : first.verdict().limits())
+            if (limit.outcome() == Outcome.PASSED && Symptom.isExceeded(limit.limit(), after))
+                changes.add("the limit \"%s\" is exceeded".formatted(limit.limit()));
+        return changes.isEmpty()
+                ? new Trial.Finding(
+                        false,
+                        condition
+                                + "nothing new happens in seeds %s."
+                                        .formatted(after.variant().seeds()))
+                : new Trial.Finding(true, condition + Harm.join(changes) + ".");
+    }
+
+    /// A failed election is repeated only after several timeouts, which no chance adds.
+    private List<String> describeSlowFailovers(List<SeedResult> runs) {
+        double usual = worst(MetricId.LONGEST_FAILOVER, first.runs());
+        double bound = usual + Math.max(1_000, world.detectionTimeout().toMillis()) * 1.5;
+        List<SeedResult> slow =
+                runs.stream()
+                        .filter(run -> usual > 0 && valueOf(MetricId.LONGEST_FAILOVER, run) > bound)
+                        .sorted(
+                                Comparator.comparingDouble(
+                                        run -> valueOf(MetricId.LONGEST_FAILOVER, run)))
+                        .toList();
+        if (slow.isEmpty()) return List.of();
+        SeedResult slowest = slow.getLast();
+        double millis = valueOf(MetricId.LONGEST_FAILOVER, slowest);
+        boolean wereRepeated =
+                slow.stream()
+                        .allMatch(run ->
+                                valueOf(MetricId.ELECTIONS, run) > valueOf(MetricId.FAILOVERS, run)
+                                        || Double.isInfinite(
+                                                valueOf(MetricId.LONGEST_FAILOVER, run)));
+        return List.of(
+                "a failover %s%s and %s (seed %s)"
+                        .formatted(
+                                wereRepeated && Double.isFinite(millis)
+                                        ? "needs a second election"
+                                        : "is late",
+                                share(slow.size(), runs),
+                                Double.isFinite(millis)
+                                        ? "takes " + MetricId.LONGEST_FAILOVER.unit().format(millis)
+                                        : "has not ended with the run",
+                                slowest.seed()));
+    }
+
+    /// Returns a clause for each serious harm and each violation that no first run has had.
+    static List<String> findNewDamage(VariantResults first, List<SeedResult> runs) {
+        List<RunSummary> summaries =
+                runs.stream().flatMap(run -> run.runSummary().stream()).toList();
+        List<String> clauses = new ArrayList<>();
+        for (Harm harm : Harms.worstIn(summaries))
+            if (harm.kind().isSerious() && Harms.count(harm, first.summaries()) == 0)
+                clauses.add(
+                        Harms.describeWorst(harm, summaries)
+                                + share(Harms.count(harm, summaries), runs));
+        runs.stream()
+                .flatMap(run -> run.verdict().violated().stream())
+                .distinct()
+                .filter(invariant -> !first.verdict().violated().contains(invariant))
+                .forEach(invariant -> clauses.add(invariant + " is violated"));
+        return clauses;
+    }
+
+    /// An outage that lasts until the end may be endless, or only longer than the run.
+    private void planDuration() {
+        if (!first.runs().getFirst().toRow().reading(MetricId.OUTAGE).isNever()) return;
+        String duration = Quantities.of(first.scenario().duration().multipliedBy(LONGER));
+        var settings = Suggestion.of("lasts=" + duration).settings();
+        trials.add(
+                new Trial(
+                        Trial.Purpose.DURATION,
+                        settings,
+                        1,
+                        1,
+                        LONGER,
+                        after -> {
+                            Reading outage = after.rows().getFirst().reading(MetricId.OUTAGE);
+                            String result =
+                                    outage.isNever()
+                                            ? "does not end either"
+                                            : outage.isMeasured()
+                                                    ? "lasts " + MetricId.OUTAGE.format(outage)
+                                                    : "cannot be measured";
+                            return new Trial.Finding(
+                                    true,
+                                    "In a longer run (%s), the outage %s."
+                                            .formatted(Trial.describe(settings), result));
+                        }));
+    }
+
+    private static String share(long count, List<SeedResult> runs) {
+        return runs.size() == 1 ? "" : " in %s of %s runs".formatted(count, runs.size());
+    }
+
+    private static double worst(MetricId metric, List<SeedResult> runs) {
+        return runs.stream().mapToDouble(run -> valueOf(metric, run)).max().orElse(0);
+    }
+
+    /// Returns 0 for a run that has not measured the metric.
+    private static double valueOf(MetricId metric, SeedResult run) {
+        Reading reading = run.toRow().reading(metric);
+        return reading.hasValue() ? reading.value() : 0;
+    }
+}

@@ -1,0 +1,52 @@
+package hearsay.simulations.rerun;
+
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.runner.VariantResults;
+import java.util.List;
+
+/// Divides a number of runs among the trials. It counts work instead of time, so that every machine
+/// gives the same answer.
+final class Budget {
+    private static final double SHARE_OF_FIRST_RUNS = 0.12;
+    private static final int RUNS_PER_SEED = 6;
+    private static final int USUAL_RUNS = 24;
+
+    /// The work that any answer may spend, in requests or their like. It takes some seconds.
+    private static final double FREE_WORK = 1_500_000;
+
+    private Budget() {}
+
+    static int defaultFor(VariantResults first) {
+        int count = first.runs().size();
+        int nodes = first.scenario().world().nodeCount();
+        double work =
+                Symptom.mean(
+                        first.runs(),
+                        run ->
+                                MetricId.OPERATIONS.find(run.metrics()).orElse(0)
+                                        + run.durationNanos() / 1e9 * nodes * (20 + 2 * nodes));
+        double share = SHARE_OF_FIRST_RUNS * count;
+        double wanted = Math.max(share, Math.min(USUAL_RUNS, (double) RUNS_PER_SEED * count));
+        return (int) Math.min(wanted, share + FREE_WORK / work);
+    }
+
+    /// Returns the number of seeds for each trial, or 0 if it does not fit.
+    static int[] divide(int runs, List<Trial> trials) {
+        int[] seeds = new int[trials.size()];
+        int left = runs;
+        for (int i = 0; i < seeds.length; i++) {
+            Trial trial = trials.get(i);
+            if (trial.minSeeds() * trial.cost() > left) continue;
+            seeds[i] = trial.minSeeds();
+            left -= seeds[i] * trial.cost();
+        }
+        for (int i = 0; i < seeds.length; i++) {
+            Trial trial = trials.get(i);
+            if (seeds[i] == 0) continue;
+            int more = Math.min(trial.maxSeeds() - seeds[i], left / trial.cost());
+            seeds[i] += more;
+            left -= more * trial.cost();
+        }
+        return seeds;
+    }
+}

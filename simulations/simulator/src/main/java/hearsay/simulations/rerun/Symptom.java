@@ -1,0 +1,172 @@
+package hearsay.simulations.rerun;
+
+import hearsay.simulations.answer.Harm;
+import hearsay.simulations.answer.Harms;
+import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.Reading;
+import hearsay.simulations.check.Unit;
+import hearsay.simulations.limit.Limit;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.VariantResults;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+
+/// The harm in the headline of an answer, as a number for each run of which more is worse.
+sealed interface Symptom {
+    /// Returns the harm that a run has certainly had.
+    double least(SeedResult run);
+
+    /// Returns the harm that a run may have had, which is infinite if it cannot tell.
+    double most(SeedResult run);
+
+    /// Returns the smallest difference that is more than chance.
+    double resolution();
+
+    /// Returns a noun phrase such as `the outage`.
+    String name();
+
+    /// Returns a predicate such as `cuts the outage from 3.4 s to 2.0 s`.
+    String describeGain(List<SeedResult> before, List<SeedResult> after);
+
+    /// Returns a predicate for runs that show no clear gain.
+    default String describeRest(List<SeedResult> after) {
+        return "is not shown to avoid " + name();
+    }
+
+    static Symptom of(VariantResults results) {
+        for (Limit limit : results.scenario().criteria().limits())
+            if (isExceeded(limit.text(), results)
+                    && (!limit.metric().isLowWorse() || limit.metric().unit() == Unit.SHARE))
+                return new Amount(limit.metric());
+        for (Harm harm : Harms.worstIn(results.summaries())) {
+            Optional<Symptom> symptom = of(harm.kind());
+            if (symptom.isPresent()) return symptom.get();
+        }
+        for (String invariant : results.verdict().violated())
+            return new Event(
+                    "the violation of " + invariant,
+                    run -> run.verdict().violated().contains(invariant));
+        return new Amount(MetricId.OUTAGE);
+    }
+
+    static boolean isExceeded(String limit, VariantResults results) {
+        return results.verdict().limits().stream()
+                .anyMatch(each -> each.limit().equals(limit) && each.outcome() == Outcome.VIOLATED);
+    }
+
+    static boolean has(SeedResult run, Harm.Kind kind) {
+        return run.runSummary().stream()
+                .flatMap(summary -> summary.harms().stream())
+                .anyMatch(harm -> harm.kind() == kind);
+    }
+
+    static double mean(List<SeedResult> runs, ToDoubleFunction<SeedResult> value) {
+        return runs.stream().mapToDouble(value).average().orElse(0);
+    }
+
+    private static Optional<Symptom> of(Harm.Kind kind) {
+        Function<String, Optional<Symptom>> event =
+                name -> Optional.of(new Event(name, run -> has(run, kind)));
+        return switch (kind) {
+            case LOST_WRITES, UNSAVED_WRITES -> Optional.of(new Amount(MetricId.LOST_WRITES));
+            case LOST_DATA_SET -> event.apply("the loss of a shard's data");
+            case ENDLESS_OUTAGE -> event.apply("the endless outage");
+            case UNDONE_COMMAND -> event.apply("the undone command");
+            case OUT_OF_MEMORY -> event.apply("the lack of memory");
+            case SYNC_LOOP -> event.apply("the sync loop");
+            case BROKEN_GUARANTEE -> event.apply("the broken guarantee");
+            case OTHER -> Optional.empty();
+        };
+    }
+
+    /// The value of a metric. Of a share such as the availability, it is what lacks to 100 %.
+    record Amount(MetricId metric) implements Symptom {
+        @Override
+        public double least(SeedResult run) {
+            Reading reading = run.toRow().reading(metric);
+            return Math.max(0, metric.isLowWorse() ? 100 - reading.high() : reading.low());
+        }
+
+        @Override
+        public double most(SeedResult run) {
+            Reading reading = run.toRow().reading(metric);
+            return metric.isLowWorse() ? 100 - reading.low() : reading.high();
+        }
+
+        @Override
+        public double resolution() {
+            if (metric.equals(MetricId.LOST_WRITES)) return 10;
+            if (metric.unit() == Unit.SHARE) return 0.1;
+            return metric.unit() == Unit.COUNT ? 1 : 200;
+        }
+
+        @Override
+        public String name() {
+            return metric.equals(MetricId.LOST_WRITES) ? "the lost writes" : "the " + metric.name();
+        }
+
+        @Override
+        public String describeGain(List<SeedResult> before, List<SeedResult> after) {
+            return "%s %s from %s to %s"
+                    .formatted(
+                            metric.isLowWorse() ? "raises" : "cuts",
+                            name(),
+                            formatMean(before),
+                            formatMean(after));
+        }
+
+        @Override
+        public String describeRest(List<SeedResult> after) {
+            return Double.isInfinite(mean(after, this::most))
+                    ? "gives no bound for " + name()
+                    : "leaves %s at %s".formatted(name(), formatMean(after));
+        }
+
+        String formatMean(List<SeedResult> runs) {
+            double mean =
+                    mean(
+                            runs,
+                            run -> {
+                                Reading reading = run.toRow().reading(metric);
+                                return reading.hasValue()
+                                        ? reading.value()
+                                        : Math.max(0, reading.low());
+                            });
+            if (Double.isInfinite(mean)) return "no end";
+            return metric.unit().format(metric.unit() == Unit.COUNT ? Math.rint(mean) : mean);
+        }
+    }
+
+    /// Something that a run has or lacks.
+    record Event(String name, Predicate<SeedResult> occurs) implements Symptom {
+        @Override
+        public double least(SeedResult run) {
+            return occurs.test(run) ? 1 : 0;
+        }
+
+        @Override
+        public double most(SeedResult run) {
+            return run.runSummary().isEmpty() || run.isInconclusive()
+                    ? Double.POSITIVE_INFINITY
+                    : least(run);
+        }
+
+        @Override
+        public double resolution() {
+            return 0.5;
+        }
+
+        @Override
+        public String describeGain(List<SeedResult> before, List<SeedResult> after) {
+            long count = after.stream().filter(occurs).count();
+            return count == 0
+                    ? "avoids " + name
+                    : "leaves %s in %s runs instead of %s"
+                            .formatted(name, count, before.stream().filter(occurs).count());
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package hearsay.simulations.rerun;
+
+import hearsay.simulations.console.ShellQuoting;
+import hearsay.simulations.runner.VariantResults;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// A change of a scenario, and what to learn from running it.
+///
+/// @param settings as `--set` takes them
+/// @param minSeeds the seeds without which it is not worth running
+/// @param maxSeeds the seeds that it gets if the budget allows
+/// @param cost that of one of its runs, as a multiple of a first run
+/// @param judge reads the runs with the change
+record Trial(
+        Purpose purpose,
+        SortedMap<String, String> settings,
+        int minSeeds,
+        int maxSeeds,
+        int cost,
+        Function<VariantResults, Finding> judge) {
+    enum Purpose {
+        ASSUMPTION,
+        DURATION,
+        REMEDY
+    }
+
+    /// @param matters whether the answer shows it without `--all`
+    /// @param gain the share of the harm that a remedy removes
+    record Finding(boolean matters, String sentence, double gain) {
+        Finding(boolean matters, String sentence) {
+            this(matters, sentence, 0);
+        }
+    }
+
+    static String describe(Map<String, String> settings) {
+        return settings.entrySet().stream()
+                .map(entry ->
+                        "--set " + ShellQuoting.quote(entry.getKey() + "=" + entry.getValue()))
+                .collect(Collectors.joining(" "));
+    }
+}

@@ -1,0 +1,72 @@
+package hearsay.simulations.sim;
+
+import hearsay.simulations.rerun.SecondRuns;
+import hearsay.simulations.runner.Experiment;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.Variant;
+import hearsay.simulations.runner.VariantResults;
+import hearsay.simulations.scenario.Scenario;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.function.Function;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/// The option of `sim` that sets the budget of its [SecondRuns], which it makes with a progress
+/// bar.
+final class SecondRunOptions {
+    @Option(
+            names = "--second-runs",
+            paramLabel = "N",
+            description =
+                    "The most extra runs for trying remedies and assumptions; 0 makes none"
+                            + " (default: up to 6 for one seed, and about 12%% of many).")
+    private Optional<Integer> budget = Optional.empty();
+
+    void check(CommandSpec spec) {
+        if (budget.orElse(0) < 0)
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--second-runs must be at least 0, but was " + budget.orElse(0) + ".");
+    }
+
+    SecondRuns run(
+            VariantResults first,
+            Function<SortedMap<String, String>, Scenario> loader,
+            boolean triesRemedies,
+            int threadCount,
+            PrintWriter errors)
+            throws IOException, InterruptedException {
+        return SecondRuns.of(
+                first,
+                loader,
+                budget.map(OptionalInt::of).orElse(OptionalInt.empty()),
+                triesRemedies,
+                variants -> run(variants, threadCount, errors));
+    }
+
+    private static List<VariantResults> run(
+            List<Variant> variants, int threadCount, PrintWriter errors)
+            throws IOException, InterruptedException {
+        int runCount = variants.stream().mapToInt(variant -> variant.seeds().count()).sum();
+        try (var bar = new SeedProgressBar("second runs", runCount, errors)) {
+            var progress =
+                    new Experiment.Listener() {
+                        @Override
+                        public void onRun(SeedResult run) {
+                            bar.onComplete(run);
+                        }
+                    };
+            return new Experiment(variants)
+                    .threads(threadCount)
+                    .listener(progress)
+                    .run()
+                    .variants();
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package hearsay.simulations.rerun;
+
+import static hearsay.simulations.rerun.AdviceFixture.advice;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import hearsay.simulations.runner.VariantResults;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.simulations.story.BadStory;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class SecondRunsTest {
+    /// A master keeps one of its two replicas, so that requiring one changes nothing.
+    private static final String CUT_OFF_PAIR =
+            """
+            world { masters = 1, replicas = 2, sentinels { count = 3, down-after = 1s, failover-timeout = 5s } }
+            world.redis-conf.repl-diskless-sync-delay = 0
+            workloads = [{ kind = counters, clients = 2, rate = 20, arrivals = independent, timeout = 1s }]
+            faults = [{ at = 1s, partition = "7000, 7001", clients = with-targets, for = 8s }]
+            lasts = 35s
+            """;
+
+    private static final String CACHE =
+            "lasts = 1s, world { standalone = yes, replicas = 0, memory = 12gb, data { %s } }";
+
+    private static Scenario parse(String text, Map<String, String> settings) {
+        return ScenarioFile.read("about = test\n" + text, "test.conf", new TreeMap<>(settings));
+    }
+
+    private static RunResult run(String text) {
+        return ScenarioRun.of(parse(text, Map.of()), 1);
+    }
+
+    @Test
+    void only_the_setting_that_reduces_the_loss_is_advised() {
+        assertThat(advice(run(CUT_OFF_PAIR)))
+                .containsPattern(
+                        "What helps: .*write=2 cuts the lost writes from \\d{3} to \\d\\d?\\.")
+                .contains("The price is in the outage")
+                .doesNotContain("write=1");
+    }
+
+    @Test
+    void answer_names_what_did_not_fit_into_the_budget() {
+        var first = VariantResults.of(List.of(run(CUT_OFF_PAIR)));
+
+        assertThat(advice(first, OptionalInt.of(1)))
+                .containsPattern("Not tried within the budget .*write=2")
+                .doesNotContain("What helps");
+        assertThat(advice(first, OptionalInt.of(0))).isEmpty();
+    }
+
+    @Test
+    void unstated_fragmentation_is_tried_where_the_limit_turns() {
+        assertThat(advice(run(CACHE.formatted("size = 10gb"))))
+                .contains("fragmentation=1.21", "would be killed");
+        assertThat(advice(run(CACHE.formatted("size = 10gb, fragmentation = 1")))).isEmpty();
+        assertThat(advice(run(CACHE.formatted("size = 3gb")))).isEmpty();
+    }
+
+    @Test
+    void unstated_disk_does_not_hide_split_votes() {
+        Scenario zone =
+                parse(
+                        """
+                        world { masters = 12, zones = 3, node-timeout = 1s, age = young }
+                        world.redis-conf.repl-diskless-sync-delay = 0
+                        lasts = 9s, faults = [{ at = 1s, crash = zone 1 }]
+                        """,
+                        Map.of());
+        var first =
+                VariantResults.of(
+                        LongStream.rangeClosed(1, 8)
+                                .mapToObj(seed -> ScenarioRun.of(zone, seed))
+                                .toList());
+
+        assertThat(advice(first, OptionalInt.of(8)))
+                .containsPattern("fsync of 2 to 8 ms .* needs a second election in \\d of 8 runs");
+    }
+
+    @Test
+    void outage_at_the_end_is_followed_in_a_longer_run() {
+        String world =
+                "workloads = [{ kind = sets, rate = 20 }], lasts = 10s, world.node-timeout = 1s\n";
+
+        assertThat(advice(run(world + "faults = [{ at = 1s, crash = \"7000, 7003\" }]")))
+                .contains("In a longer run (--set lasts=30s), the outage does not end either.");
+    }
+
+    @Test
+    void setting_of_the_workloads_changes_each() {
+        Map<String, String> setting = Map.of("workloads.retry.attempts", "2");
+
+        assertThat(parse("workloads = [{ kind = sets }, { kind = counters }]", setting).workloads())
+                .hasSize(2)
+                .allMatch(workload -> workload.retry().orElseThrow().attempts() == 2);
+        assertThatThrownBy(() -> parse("", setting)).isInstanceOf(BadStory.class);
+    }
+}
