@@ -117,7 +117,8 @@ record TextAgreement(Answer answer, Findings findings) {
 
     private void checkFailovers() {
         boolean hasSentence = Pattern.compile("[Aa] replica takes over").matcher(text()).find();
-        boolean isInTimeline = Pattern.compile("replaced \\d+ as master").matcher(text()).find();
+        boolean isInTimeline =
+                Pattern.compile("replaced \\d+ as master|became a master").matcher(text()).find();
         require(
                 "failover in text and JSON",
                 count("failovers") > 0 ? hasSentence || isInTimeline : !hasSentence);

@@ -8,6 +8,7 @@ import hearsay.simulations.check.Operation;
 import hearsay.simulations.console.FileException;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.OwnedFiles;
+import hearsay.simulations.rerun.SecondRuns;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
@@ -170,6 +171,11 @@ public final class OutputDirectory {
     ///
     /// @param hasPlots whether to plot each metric that varies
     public void write(VariantResults results, boolean hasPlots) throws IOException {
+        write(results, hasPlots, SecondRuns.NONE);
+    }
+
+    public void write(VariantResults results, boolean hasPlots, SecondRuns secondRuns)
+            throws IOException {
         var table = new MetricTable(results.runs());
         Map<MetricId, Distribution> plotted = hasPlots ? table.varyingMetrics() : Map.of();
         List<String> names = new ArrayList<>(CAMPAIGN_FILES);
@@ -182,7 +188,9 @@ public final class OutputDirectory {
                     write(results.scenario());
                     Files.writeString(directory.resolve("figures.txt"), table.toTable().toString());
                     RunsCsv.write(List.of(results), directory);
-                    ResultJson.of(results).writeTo(directory.resolve(METRICS_FILE));
+                    ResultJson.of(results)
+                            .putAll(secondRuns.toJson())
+                            .writeTo(directory.resolve(METRICS_FILE));
                 });
     }
 

@@ -161,8 +161,14 @@ public final class SecondRuns {
                 .collect(Collectors.joining("; "));
     }
 
-    /// Returns an entry for each trial. One that did not fit into the budget has no `seeds`.
-    public List<JsonObject> toJson() {
+    /// Returns the member `secondRuns`, if there were any to make.
+    public JsonObject toJson() {
+        var json = new JsonObject();
+        return results.isEmpty() && untried.isEmpty() ? json : json.put("secondRuns", entries());
+    }
+
+    /// A trial that did not fit into the budget has no `seeds`.
+    private List<JsonObject> entries() {
         return Stream.concat(
                         results.stream()
                                 .map(result ->

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
@@ -58,7 +59,7 @@ public record CampaignRun(Variant variant, boolean showAll, PrintWriter out) {
             Consumer<VariantResults> onResults,
             SecondRunner secondRunner)
             throws IOException, InterruptedException {
-        long startNanos = System.nanoTime();
+        var startNanos = new AtomicLong(System.nanoTime());
         var secondRuns = new AtomicReference<>(SecondRuns.NONE);
         TerminalRunner.Reporter reporter =
                 results -> {
@@ -66,19 +67,25 @@ public record CampaignRun(Variant variant, boolean showAll, PrintWriter out) {
                     print(
                             results.first(),
                             secondRuns.get(),
-                            (System.nanoTime() - startNanos) / 1e9);
+                            (System.nanoTime() - startNanos.get()) / 1e9);
                     if (directory.isEmpty()) return;
                     new OutputDirectory(directory.get())
                             .write(
                                     results.first(),
-                                    /* hasPlots= */ isComplete(results.first().runs()));
+                                    /* hasPlots= */ isComplete(results.first().runs()),
+                                    secondRuns.get());
                     out.printf("written to %s%n", directory.get()).flush();
                 };
         VariantResults results =
                 runner.run(
                                 List.of(variant),
                                 /* isChoice= */ false,
-                                finished -> secondRuns.set(secondRunner.run(finished.first())),
+                                finished -> {
+                                    long endNanos = System.nanoTime();
+                                    secondRuns.set(secondRunner.run(finished.first()));
+                                    // The reported speed is that of the first runs.
+                                    startNanos.addAndGet(System.nanoTime() - endNanos);
+                                },
                                 reporter)
                         .first();
         return new Finished(results, secondRuns.get());

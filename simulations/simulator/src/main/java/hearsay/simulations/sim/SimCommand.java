@@ -563,7 +563,7 @@ public final class SimCommand implements Callable<Integer> {
                         triesRemedies,
                         Math.min(threadCount.orElse(WorldPool.CORES), WorldPool.CORES),
                         errors());
-        JsonReport.put(writer(), "secondRuns", runs.toJson());
+        JsonReport.putAll(writer(), runs.toJson().members());
         return runs;
     }
 

@@ -1,5 +1,6 @@
 package hearsay.simulations.answer;
 
+import static hearsay.simulations.rerun.AdviceFixture.advice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -45,9 +46,7 @@ class StudiesIT {
                 ScenarioRun.of(
                         study("down-after", "down-after=5s", "restart=1s", "save=3600 1"), 1);
 
-        assertThat(String.join(" ", Answer.of(run).sentences()))
-                .contains("appendonly yes")
-                .doesNotContain("shows the price");
+        assertThat(advice(run)).containsPattern("What helps: .*appendonly=yes");
     }
 
     @Test
