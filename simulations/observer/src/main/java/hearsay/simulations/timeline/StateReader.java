@@ -333,6 +333,8 @@ final class StateReader {
             case FULL_SYNC_LOADED ->
                     enter(State.FULLY_SYNCED, master(), "caught up by a full sync");
             case PARTIAL_SYNC_ACCEPTED -> {
+                // A master logs the request before it knows that no snapshot is needed.
+                states.retract(subject, State.WAITING);
                 // A dual-channel sync continues the stream while its snapshot is on the way.
                 if (!states.isIn(subject, State.SYNCING))
                     enter(State.PARTIALLY_SYNCED, master(), "caught up by a partial sync");

@@ -2,11 +2,13 @@ package hearsay.simulations.timeline;
 
 import hearsay.simulations.timeline.State.Aspect;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /// The changes so far, with the current state of each subject.
 final class States {
@@ -19,8 +21,16 @@ final class States {
     /// The indexes of the current changes, by subject. The order of iteration has no effect.
     private final Map<String, Map<Key, Integer>> current = new HashMap<>();
 
+    /// The index of the change that each change has ended.
+    private final Map<Integer, Integer> predecessors = new HashMap<>(); // never iterated
+
+    private final BitSet retracted = new BitSet();
+
     List<Change> changes() {
-        return changes;
+        return IntStream.range(0, changes.size())
+                .filter(index -> !retracted.get(index))
+                .mapToObj(changes::get)
+                .toList();
     }
 
     /// Adds a change, unless its subject is in that state already.
@@ -36,6 +46,7 @@ final class States {
             Change former = changes.get(index);
             if (former.state() == state && former.peer().equals(peer)) return;
             changes.set(index, former.endedAt(nanos));
+            predecessors.put(changes.size(), index);
         }
         of(subject).put(key, changes.size());
         add(new Change(nanos, Change.OPEN, subject, state, peer, text, ""));
@@ -43,6 +54,18 @@ final class States {
 
     void add(Change change) {
         changes.add(change);
+    }
+
+    /// Withdraws a current state that has proved wrong, so that the one before it still holds.
+    void retract(String subject, State state) {
+        var key = new Key(state.aspect, "");
+        Integer index = of(subject).get(key);
+        if (index == null || changes.get(index).state() != state) return;
+        Integer former = predecessors.get(index);
+        if (former == null) return;
+        retracted.set(index);
+        changes.set(former, changes.get(former).endedAt(Change.OPEN));
+        of(subject).put(key, former);
     }
 
     /// Ends all states of a subject, as the exit of its process does.

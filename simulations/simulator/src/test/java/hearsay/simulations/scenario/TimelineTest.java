@@ -307,4 +307,18 @@ class TimelineTest {
                                         + "faults = [{ at = 1s, send = 7000, command = FLUSHALL, takes = 5s }]"))
                 .contains("1.0 s  7000 answered FLUSHALL after 5.0 s: OK");
     }
+
+    @Test
+    void request_for_a_partial_sync_is_no_wait_for_a_snapshot() {
+        RunResult result =
+                ScenarioFixture.run(
+                        """
+                        lasts = 3s, world { standalone = yes, replicas = 1 }
+                        faults = [{ at = 1s, send = 7000, command = "CLIENT KILL TYPE replica" }]
+                        """);
+
+        assertThat(result.timeline().duringScenario())
+                .extracting(change -> change.state().keyword())
+                .containsExactlyInAnyOrder("action", "link-down", "partially-synced");
+    }
 }
