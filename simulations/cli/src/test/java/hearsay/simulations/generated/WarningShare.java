@@ -13,11 +13,13 @@ final class WarningShare {
     private int scenarioCount;
     private int warnedCount;
 
-    /// Asks again without the ladder, because a warning may be about one of its limits.
+    /// Asks again without the ladder, because a warning may be about one of its limits. Second runs
+    /// may refute a warning, or add one about a restart.
     void add(Run run, Cli cli) {
         if (!run.answer().haveAllFaultsHit()) return;
         List<String> kinds = warningsOf(run.answer());
-        if (!kinds.isEmpty()) kinds = warningsOf(cli.ask(run.draft(), List.of()));
+        if (!kinds.isEmpty() || run.hasExits())
+            kinds = warningsOf(cli.ask(run.draft(), List.of(), Cli.SECOND_RUNS, "3"));
         scenarioCount++;
         if (!kinds.isEmpty()) warnedCount++;
         for (String kind : kinds)

@@ -76,7 +76,7 @@ class ReviewCommandIT {
                 ScenarioCatalogue.find(
                         saved.resolve("machine-10.11.0.1-fails.conf").toString(), new TreeMap<>());
         assertThat(OutcomeReport.of(ScenarioRun.of(replay, replay.seed().orElseThrow())))
-                .anyMatch(sentence -> sentence.contains("replica takes over"));
+                .anyMatch(sentence -> sentence.startsWith("7004 replaced 7001"));
     }
 
     @Test

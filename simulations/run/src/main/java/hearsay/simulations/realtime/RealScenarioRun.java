@@ -11,6 +11,7 @@ import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.RunMonitor;
 import hearsay.simulations.data.ReplicaComparison;
 import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Settlement;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
@@ -237,7 +238,8 @@ public final class RealScenarioRun {
                             service,
                             OperationResult.of(scheduler),
                             MemoryReport.NONE,
-                            Optional.empty());
+                            Optional.empty(),
+                            Settlement.NONE);
             return new RealRunOutcome(result, recovery);
         }
     }

@@ -321,7 +321,11 @@ public class RunCommand implements Callable<Integer> {
                         (variant, seed) -> commandOf(world, grid.settingsOf(variant), seed),
                         showAll,
                         spec)
-                .run(TerminalRunner.local(journal, spec.commandLine().getErr()), directory, report);
+                .run(
+                        TerminalRunner.local(journal, spec.commandLine().getErr()),
+                        finished -> finished,
+                        directory,
+                        report);
     }
 
     private int runCount() {

@@ -60,6 +60,8 @@ final class ScenarioDoubts {
                     Kind.EARLY_END.about(
                             limit.metric().name(),
                             "These runs end when they are healthy, so their availability depends on their length. Limit the outage, or set ends-when-healthy=off."));
+        if (AvailabilityEstimate.decides(limit, runs))
+            doubts.add(AvailabilityEstimate.toDoubt(runs));
         return doubts;
     }
 

@@ -12,6 +12,7 @@ import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.doubt.Doubt.Level;
 import hearsay.simulations.doubt.Doubts;
+import hearsay.simulations.doubt.Settlement;
 import hearsay.simulations.doubt.StrictLevel;
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Limit;
@@ -77,7 +78,8 @@ public record Verdict(
                 List.of(summary.verdict()),
                 List.of(summary.toRow(result.metrics())),
                 1,
-                result.scenario());
+                result.scenario(),
+                result.settlement());
     }
 
     /// Judges the runs of one scenario together.
@@ -85,10 +87,16 @@ public record Verdict(
     /// @param rows their metrics
     /// @param plannedCount the number of runs that should have been made
     public static Verdict ofRuns(
-            List<Verdict> runs, List<RunRow> rows, int plannedCount, Scenario scenario) {
-        Verdict all = ofAll(runs).with(List.of(), checkLimits(scenario, rows, plannedCount));
+            List<Verdict> runs,
+            List<RunRow> rows,
+            int plannedCount,
+            Scenario scenario,
+            Settlement settlement) {
+        Verdict all =
+                ofAll(runs).with(List.of(), checkLimits(scenario, rows, plannedCount, settlement));
         return all.withDoubts(
-                ScenarioDoubts.of(scenario, runs, rows, plannedCount, all), scenario.criteria());
+                settlement.complete(ScenarioDoubts.of(scenario, runs, rows, plannedCount, all)),
+                scenario.criteria());
     }
 
     /// Combines variants of which each must pass.
@@ -165,7 +173,7 @@ public record Verdict(
     }
 
     private static List<LimitResult> checkLimits(
-            Scenario scenario, List<RunRow> rows, int plannedCount) {
+            Scenario scenario, List<RunRow> rows, int plannedCount, Settlement settlement) {
         Criteria criteria = scenario.criteria();
         List<LimitResult> results = new ArrayList<>();
         for (Limit limit : criteria.limits()) {
@@ -175,7 +183,7 @@ public record Verdict(
                             Study.criteriaFor(limit, scenario),
                             rows,
                             plannedCount,
-                            ScenarioDoubts.about(limit, scenario, rows));
+                            settlement.settle(ScenarioDoubts.about(limit, scenario, rows)));
             boolean isLeftToCampaign =
                     criteria.isReplay()
                             && limit.allowedShare().isPresent()

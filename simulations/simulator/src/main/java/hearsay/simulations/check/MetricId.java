@@ -59,6 +59,7 @@ public record MetricId(String name, Unit unit, Direction worse, Evidence needs) 
     public static final MetricId CLIENT_OUTAGE         = register(MILLIS,    HIGH, REQUESTS,    "client outage");
     public static final MetricId MISSED_MESSAGES       = register(COUNT,     HIGH, REQUESTS,    "missed messages");
     public static final MetricId AVAILABILITY          = register(SHARE,     LOW,  REQUESTS,    "availability");
+    public static final MetricId POSSIBLE_AVAILABILITY = register(SHARE,     LOW,  REQUESTS,    "possible availability");
     public static final MetricId MEDIAN_LATENCY        = register(MILLIS,    HIGH, REQUESTS,    "latency median");
     public static final MetricId P99_LATENCY           = register(MILLIS,    HIGH, REQUESTS,    "latency p99");
     public static final MetricId MAX_LATENCY           = register(MILLIS,    HIGH, REQUESTS,    "latency longest");

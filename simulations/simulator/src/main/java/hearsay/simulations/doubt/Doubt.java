@@ -132,6 +132,11 @@ public record Doubt(Kind kind, String subject, String text) {
         return kind.level;
     }
 
+    /// Returns whether both are of one kind and about one subject.
+    public boolean matches(Doubt other) {
+        return kind == other.kind && subject.equals(other.subject);
+    }
+
     /// Returns the text after its level and name: `Warning (no-effect): The fault …`.
     public String describe() {
         String level = level().name().charAt(0) + level().keyword().substring(1);

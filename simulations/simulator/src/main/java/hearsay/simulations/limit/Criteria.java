@@ -155,6 +155,11 @@ public record Criteria(
         return new Criteria(limits, confidence, strict.max(level), accepted, conclusive, isReplay);
     }
 
+    /// Returns criteria under which no warning changes an outcome.
+    public Criteria lenient() {
+        return new Criteria(limits, confidence, StrictLevel.OFF, accepted, conclusive, isReplay);
+    }
+
     /// Applies the level of the environment. Strict mode concerns only limits, so criteria without
     /// any stay as they are.
     public Criteria withRequestedLevel() {

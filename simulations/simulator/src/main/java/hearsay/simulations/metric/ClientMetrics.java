@@ -32,6 +32,8 @@ public final class ClientMetrics {
     private final long dueCount;
     private long succeededCount;
     private long waitedCount;
+    private long estimatedCount;
+    private long certainSuccessCount;
 
     /// The number of requests that failed or were never sent, and so have no latency of a reply.
     private long cutOffCount;
@@ -42,7 +44,7 @@ public final class ClientMetrics {
         latenciesNanos = new long[service.requests().size()];
         servedLatenciesNanos = new long[latenciesNanos.length];
         for (int i = 0; i < latenciesNanos.length; i++)
-            add(service.requests().get(i), service.fateOf(i));
+            add(service.requests().get(i), service.fateOf(i), service.isEstimated(i));
     }
 
     public static List<Metric> of(ServiceHistory service, History history, WorldPlan world) {
@@ -57,7 +59,9 @@ public final class ClientMetrics {
         return metrics;
     }
 
-    private void add(Request request, Fate fate) {
+    private void add(Request request, Fate fate, boolean isEstimated) {
+        if (isEstimated) estimatedCount += request.count();
+        else if (fate != Fate.FAILED) certainSuccessCount += request.count();
         if (fate == Fate.SUCCEEDED) succeededCount++;
         if (fate == Fate.WAITED) waitedCount += request.count();
         boolean isServed = request.outcome().isServed();
@@ -87,6 +91,7 @@ public final class ClientMetrics {
             metrics.add(MetricId.MAX_LATENCY.of(latency(100)));
         }
         metrics.add(MetricId.WAITING_OPERATIONS.of(waitedCount));
+        metrics.add(MetricId.POSSIBLE_AVAILABILITY.of(possibleAvailability()));
         if (outages.size() > 1)
             metrics.add(
                     MetricId.OTHER_SHARDS_OUTAGE.of(longestOf(outages.subList(1, outages.size()))));
@@ -124,6 +129,20 @@ public final class ClientMetrics {
                 succeeded,
                 servable,
                 "waiting clients spared the nodes some of the load, so set arrivals = independent");
+    }
+
+    /// Its value counts the held-back requests as failures, and its upper end as successes.
+    private Reading possibleAvailability() {
+        Reading estimate = availability();
+        double low = Math.min(estimate.low(), 100.0 * certainSuccessCount / dueCount);
+        double high =
+                Math.max(
+                        estimate.high(), 100.0 * (certainSuccessCount + estimatedCount) / dueCount);
+        return Reading.between(
+                low,
+                low,
+                high,
+                "waiting clients held requests back, so set arrivals = independent");
     }
 
     /// A quick error must not improve a percentile, so its upper bound ranks all failures last.

@@ -40,6 +40,7 @@ final class MetricSelection {
             List.of(
                     MetricId.OPERATIONS,
                     MetricId.WAITING_OPERATIONS,
+                    MetricId.POSSIBLE_AVAILABILITY,
                     MetricId.OTHER_SHARDS_OUTAGE,
                     MetricId.CLUSTERDOWN_REPLIES,
                     MetricId.ACKNOWLEDGED_WRITES,

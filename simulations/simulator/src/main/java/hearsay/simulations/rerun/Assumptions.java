@@ -1,14 +1,10 @@
 package hearsay.simulations.rerun;
 
 import hearsay.simulations.answer.Harm;
-import hearsay.simulations.answer.Harms;
-import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.answer.Outcome;
-import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.answer.Suggestion;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
-import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.world.Hardware;
@@ -18,11 +14,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/// Plans the trials of the numbers that a scenario leaves to Hearsay, and of its duration.
-/// docs/reference/second-runs.md gives the source of each value.
+/// Plans the trials of the numbers that a scenario leaves to Hearsay. docs/reference/second-runs.md
+/// gives the source of each value.
 final class Assumptions {
     private static final double MAX_FRAGMENTATION = 1.5;
-    private static final int LONGER = 3;
 
     /// A slow disk splits the votes in only some of the runs.
     private static final int DISK_SEEDS = 12;
@@ -41,7 +36,7 @@ final class Assumptions {
     static List<Trial> of(VariantResults first) {
         var assumptions = new Assumptions(first);
         assumptions.planFragmentation();
-        assumptions.planDuration();
+
         assumptions.planHardware();
         return assumptions.trials;
     }
@@ -96,33 +91,33 @@ final class Assumptions {
                 new Trial(
                         Trial.Purpose.ASSUMPTION,
                         settings,
+                        first.runs().subList(0, Math.max(minSeeds, maxSeeds)),
                         minSeeds,
-                        Math.max(minSeeds, maxSeeds),
                         1,
-                        after -> judge(condition, after)));
+                        List.of(),
+                        runs -> judge(condition, runs)));
     }
 
-    private Trial.Finding judge(String condition, VariantResults after) {
-        List<String> changes = new ArrayList<>(describeSlowFailovers(after.runs()));
-        changes.addAll(findNewDamage(first, after.runs()));
-        for (LimitResult limit : first.verdict().limits())
-            if (limit.outcome() == Outcome.PASSED && Symptom.isExceeded(limit.limit(), after))
-                changes.add("the limit \"%s\" is exceeded".formatted(limit.limit()));
+    private Trial.Finding judge(String condition, Comparison runs) {
+        List<String> changes = new ArrayList<>(describeSlowFailovers(runs));
+        changes.addAll(runs.newDamage());
+        changes.addAll(
+                runs.turnedLimits((was, is) ->
+                        is.outcome() == Outcome.VIOLATED
+                                && !Symptom.isExceeded(is.limit(), first)));
         return changes.isEmpty()
                 ? new Trial.Finding(
                         false,
-                        condition
-                                + "nothing new happens in seeds %s."
-                                        .formatted(after.variant().seeds()))
+                        condition + "nothing new happens in seeds %s.".formatted(runs.seeds()))
                 : new Trial.Finding(true, condition + Harm.join(changes) + ".");
     }
 
     /// A failed election is repeated only after several timeouts, which no chance adds.
-    private List<String> describeSlowFailovers(List<SeedResult> runs) {
+    private List<String> describeSlowFailovers(Comparison runs) {
         double usual = worst(MetricId.LONGEST_FAILOVER, first.runs());
         double bound = usual + Math.max(1_000, world.detectionTimeout().toMillis()) * 1.5;
         List<SeedResult> slow =
-                runs.stream()
+                runs.after().stream()
                         .filter(run -> usual > 0 && valueOf(MetricId.LONGEST_FAILOVER, run) > bound)
                         .sorted(
                                 Comparator.comparingDouble(
@@ -143,60 +138,11 @@ final class Assumptions {
                                 wereRepeated && Double.isFinite(millis)
                                         ? "needs a second election"
                                         : "is late",
-                                share(slow.size(), runs),
+                                runs.share(slow.size()),
                                 Double.isFinite(millis)
                                         ? "takes " + MetricId.LONGEST_FAILOVER.unit().format(millis)
                                         : "has not ended with the run",
                                 slowest.seed()));
-    }
-
-    /// Returns a clause for each serious harm and each violation that no first run has had.
-    static List<String> findNewDamage(VariantResults first, List<SeedResult> runs) {
-        List<RunSummary> summaries =
-                runs.stream().flatMap(run -> run.runSummary().stream()).toList();
-        List<String> clauses = new ArrayList<>();
-        for (Harm harm : Harms.worstIn(summaries))
-            if (harm.kind().isSerious() && Harms.count(harm, first.summaries()) == 0)
-                clauses.add(
-                        Harms.describeWorst(harm, summaries)
-                                + share(Harms.count(harm, summaries), runs));
-        runs.stream()
-                .flatMap(run -> run.verdict().violated().stream())
-                .distinct()
-                .filter(invariant -> !first.verdict().violated().contains(invariant))
-                .forEach(invariant -> clauses.add(invariant + " is violated"));
-        return clauses;
-    }
-
-    /// An outage that lasts until the end may be endless, or only longer than the run.
-    private void planDuration() {
-        if (!first.runs().getFirst().toRow().reading(MetricId.OUTAGE).isNever()) return;
-        String duration = Quantities.of(first.scenario().duration().multipliedBy(LONGER));
-        var settings = Suggestion.of("lasts=" + duration).settings();
-        trials.add(
-                new Trial(
-                        Trial.Purpose.DURATION,
-                        settings,
-                        1,
-                        1,
-                        LONGER,
-                        after -> {
-                            Reading outage = after.rows().getFirst().reading(MetricId.OUTAGE);
-                            String result =
-                                    outage.isNever()
-                                            ? "does not end either"
-                                            : outage.isMeasured()
-                                                    ? "lasts " + MetricId.OUTAGE.format(outage)
-                                                    : "cannot be measured";
-                            return new Trial.Finding(
-                                    true,
-                                    "In a longer run (%s), the outage %s."
-                                            .formatted(Trial.describe(settings), result));
-                        }));
-    }
-
-    private static String share(long count, List<SeedResult> runs) {
-        return runs.size() == 1 ? "" : " in %s of %s runs".formatted(count, runs.size());
     }
 
     private static double worst(MetricId metric, List<SeedResult> runs) {

@@ -48,30 +48,31 @@ final class Remedies {
                         new Trial(
                                 Trial.Purpose.REMEDY,
                                 suggestion.settings(),
-                                before.size(),
+                                before,
                                 before.size(),
                                 1,
-                                after -> judge(suggestion, after)))
+                                List.of(),
+                                runs -> judge(suggestion, runs)))
                 .toList();
     }
 
-    private Trial.Finding judge(Suggestion suggestion, VariantResults after) {
+    private Trial.Finding judge(Suggestion suggestion, Comparison runs) {
         String subject = Trial.describe(suggestion.settings());
         double harm = Symptom.mean(before, symptom::least);
-        double remaining = Symptom.mean(after.runs(), symptom::most);
+        double remaining = Symptom.mean(runs.after(), symptom::most);
         boolean helps =
                 remaining <= MAX_REMAINING * harm && harm - remaining >= symptom.resolution();
         if (!helps)
             return new Trial.Finding(
-                    false, "%s %s.".formatted(subject, symptom.describeRest(after.runs())));
-        String effect = subject + " " + symptom.describeGain(before, after.runs());
-        if (before.size() > 1) effect += " (seeds %s)".formatted(after.variant().seeds());
-        List<String> damage = Assumptions.findNewDamage(first, after.runs());
+                    false, "%s %s.".formatted(subject, symptom.describeRest(runs.after())));
+        String effect = subject + " " + symptom.describeGain(before, runs.after());
+        if (before.size() > 1) effect += " (seeds %s)".formatted(runs.seeds());
+        List<String> damage = runs.newDamage();
         double gain = Double.isInfinite(harm) ? 1 : 1 - remaining / harm;
         if (!damage.isEmpty())
             return new Trial.Finding(false, effect + ", but " + Harm.join(damage) + ".", gain);
         return new Trial.Finding(
-                true, effect + "." + describePrice(suggestion, after.runs()), gain);
+                true, effect + "." + describePrice(suggestion, runs.after()), gain);
     }
 
     private String describePrice(Suggestion suggestion, List<SeedResult> after) {

@@ -1,120 +1,111 @@
 package hearsay.simulations.rerun;
 
 import hearsay.simulations.answer.Answer;
-import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.check.Metric;
+import hearsay.simulations.check.MetricId;
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Settlement;
 import hearsay.simulations.runner.SeedResult;
-import hearsay.simulations.runner.Variant;
 import hearsay.simulations.runner.VariantResults;
-import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.story.BadStory;
-import java.io.IOException;
+import hearsay.simulations.scenario.RunResult;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.OptionalInt;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.function.Function;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What a few more runs have shown, each with one thing changed and the seeds of the first runs.
-/// They change neither a metric nor the verdict.
+/// The results of a few more runs, each with one thing changed and the seeds of the first runs.
+/// They settle some warnings and correct an estimated availability, and otherwise only add
+/// sentences.
 public final class SecondRuns {
     public static final SecondRuns NONE = new SecondRuns(List.of(), List.of(), "");
 
     private static final int MAX_SHOWN_REMEDIES = 2;
+    private static final List<MetricId> CORRECTED =
+            List.of(MetricId.AVAILABILITY, MetricId.POSSIBLE_AVAILABILITY);
 
-    /// Runs the changed scenarios.
-    public interface Runner {
-        List<VariantResults> run(List<Variant> variants) throws IOException, InterruptedException;
-    }
-
-    private record Result(Trial trial, SeedRange seeds, Trial.Finding finding) {}
+    /// @param runs empty if the changed scenario was refused
+    record Result(Trial trial, Optional<Comparison> runs, Trial.Finding finding) {}
 
     private final List<Result> results;
     private final List<Trial> untried;
     private final String symptom;
 
-    private SecondRuns(List<Result> results, List<Trial> untried, String symptom) {
-        this.results = results;
-        this.untried = untried;
+    /// @param symptom the harm that the remedies were to reduce
+    SecondRuns(List<Result> results, List<Trial> untried, String symptom) {
+        this.results = List.copyOf(results);
+        this.untried = List.copyOf(untried);
         this.symptom = symptom;
     }
 
-    /// @param loader returns the scenario of the first runs with further settings
-    /// @param budget the most runs to make; empty for the default
-    /// @param triesRemedies false if the caller has run the scenario's own fix
-    public static SecondRuns of(
-            VariantResults first,
-            Function<SortedMap<String, String>, Scenario> loader,
-            OptionalInt budget,
-            boolean triesRemedies,
-            Runner runner)
-            throws IOException, InterruptedException {
-        if (budget.equals(OptionalInt.of(0)) || !canBeRepeated(first)) return NONE;
-        var remedies = new Remedies(first);
-        List<Trial> wanted = new ArrayList<>(Assumptions.of(first));
-        if (triesRemedies) wanted.addAll(remedies.trials());
-        List<Trial> trials = new ArrayList<>();
-        List<Scenario> scenarios = new ArrayList<>();
-        List<Result> results = new ArrayList<>();
-        for (Trial trial : wanted) {
-            try {
-                scenarios.add(loader.apply(trial.settings()));
-                trials.add(trial);
-            } catch (BadStory refusal) {
-                // A remedy need not fit this scenario, but a plausible number should.
-                if (trial.purpose() == Trial.Purpose.ASSUMPTION)
-                    results.add(refused(trial, first.variant().seeds().from(), refusal));
-            }
-        }
-
-        int[] seedCounts = Budget.divide(budget.orElse(Budget.defaultFor(first)), trials);
-        List<Trial> chosen = new ArrayList<>();
-        List<Trial> untried = new ArrayList<>();
-        List<Variant> variants = new ArrayList<>();
-        for (int i = 0; i < seedCounts.length; i++) {
-            (seedCounts[i] == 0 ? untried : chosen).add(trials.get(i));
-            if (seedCounts[i] > 0)
-                variants.add(
-                        Variant.of(
-                                scenarios.get(i),
-                                SeedRange.of(first.variant().seeds().from(), seedCounts[i])));
-        }
-        List<VariantResults> runs = variants.isEmpty() ? List.of() : runner.run(variants);
-        // A scenario's parameter and the key that it fills give the same runs.
-        Set<List<Long>> histories = new HashSet<>(); // never iterated
-        for (int i = 0; i < chosen.size(); i++) {
-            Trial trial = chosen.get(i);
-            Trial.Finding finding = trial.judge().apply(runs.get(i));
-            if (finding.gain() == 0
-                    || histories.add(runs.get(i).runs().stream().map(SeedResult::hash).toList()))
-                results.add(new Result(trial, variants.get(i).seeds(), finding));
-        }
-        return new SecondRuns(results, untried, remedies.symptomName());
+    SecondRuns plus(SecondRuns later, String laterSymptom) {
+        return new SecondRuns(
+                Stream.concat(results.stream(), later.results.stream()).toList(),
+                Stream.concat(untried.stream(), later.untried.stream()).toList(),
+                laterSymptom);
     }
 
-    /// Steps expect exact times, real servers are slow, and a user's class may have side effects.
-    private static boolean canBeRepeated(VariantResults first) {
-        Scenario scenario = first.scenario();
-        return first.summaries().size() == first.variant().seeds().count()
-                && first.verdict().outcome() != Outcome.INCONCLUSIVE
-                && !scenario.hasSteps()
-                && !scenario.world().servers().hasRealServers()
-                && scenario.programs().stream().noneMatch(each -> each.kind().equals("class"));
+    /// Returns the number of runs that the budget has paid for.
+    int cost() {
+        return results.stream()
+                .mapToInt(each ->
+                        each.runs.map(runs -> runs.after().size()).orElse(0) * each.trial.cost())
+                .sum();
     }
 
-    private static Result refused(Trial trial, long seed, BadStory refusal) {
-        String reason = refusal.mistakes().getFirst().text().replaceFirst("\\. .*|\\.$", "");
-        String sentence =
-                "With %s, the scenario cannot start: %s."
-                        .formatted(Trial.describe(trial.settings()), reason);
-        return new Result(trial, SeedRange.of(seed, 1), new Trial.Finding(true, sentence));
+    /// Returns the first runs with their settled doubts and their corrected availability.
+    public VariantResults applyTo(VariantResults first) {
+        return applyTo(first, settlement());
+    }
+
+    VariantResults applyTo(VariantResults first, Settlement settlement) {
+        if (results.isEmpty()) return first;
+        List<SeedResult> runs = new ArrayList<>();
+        for (SeedResult run : first.runs())
+            runs.add(run.withMetrics(correct(run.metrics(), runs.size())));
+        return new VariantResults(first.variant(), runs, settlement);
+    }
+
+    public RunResult applyTo(RunResult first) {
+        return first.settledBy(settlement(), correct(first.metrics(), 0));
+    }
+
+    /// @param run the index of the first run
+    private List<Metric> correct(List<Metric> metrics, int run) {
+        for (Result result : results) {
+            if (result.trial.purpose() != Trial.Purpose.AVAILABILITY || !result.finding.matters())
+                continue;
+            List<Metric> measured = result.runs.orElseThrow().after().get(run).metrics();
+            return metrics.stream()
+                    .map(metric ->
+                            CORRECTED.contains(metric.id())
+                                    ? metric.id().of(metric.id().read(measured))
+                                    : metric)
+                    .toList();
+        }
+        return metrics;
+    }
+
+    /// A doubt remains as it is if the changed runs still have it, or cannot tell.
+    Settlement settlement() {
+        List<Doubt> refuted = new ArrayList<>();
+        List<Doubt> confirmed = new ArrayList<>();
+        for (Result result : results) {
+            List<Doubt> doubts = result.trial.suspicions();
+            if (doubts.isEmpty()) continue;
+            Comparison runs = result.runs.orElseThrow();
+            if (result.finding.matters()) {
+                Doubt doubt = doubts.getFirst();
+                confirmed.add(doubt.kind().about(doubt.subject(), result.finding.sentence()));
+                refuted.addAll(doubts.subList(1, doubts.size()));
+            } else if (runs.decidesAsMuch()
+                    && runs.after().stream().noneMatch(run -> Suspicions.hasAny(run, doubts)))
+                refuted.addAll(doubts);
+        }
+        return new Settlement(refuted, confirmed);
     }
 
     public Answer addTo(Answer answer) {
@@ -133,9 +124,11 @@ public final class SecondRuns {
             shown = remedies.stream().filter(each -> each.finding.gain() > 0).limit(1).toList();
         List<String> advice = new ArrayList<>();
         List<String> details = new ArrayList<>();
-        for (Result result : results)
-            if (!isRemedy(result.trial))
+        for (Result result : results) {
+            boolean isWarning = result.finding.matters() && !result.trial.suspicions().isEmpty();
+            if (!isRemedy(result.trial) && !isWarning)
                 (result.finding.matters() ? advice : details).add(result.finding.sentence());
+        }
         for (Result result : remedies) {
             String sentence = result.finding.sentence();
             if (!shown.contains(result)) details.add("Also tried: " + sentence);
@@ -147,7 +140,9 @@ public final class SecondRuns {
                             .formatted(
                                     symptom, list(remedies.stream().map(Result::trial).toList())));
         if (!untried.isEmpty())
-            advice.add("Not tried within the budget (--second-runs): %s.".formatted(list(untried)));
+            advice.add(
+                    "Not tried within the budget (--second-runs) or the heap: %s."
+                            .formatted(list(untried)));
         return answer.withAdvice(advice, details);
     }
 
@@ -173,7 +168,11 @@ public final class SecondRuns {
                         results.stream()
                                 .map(result ->
                                         toJson(result.trial)
-                                                .put("seeds", result.seeds.toString())
+                                                .put(
+                                                        "seeds",
+                                                        result.runs
+                                                                .map(Comparison::seeds)
+                                                                .orElse(""))
                                                 .put("matters", result.finding.matters())
                                                 .put("text", result.finding.sentence())),
                         untried.stream().map(SecondRuns::toJson))

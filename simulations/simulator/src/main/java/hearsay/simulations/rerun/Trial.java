@@ -1,7 +1,9 @@
 package hearsay.simulations.rerun;
 
 import hearsay.simulations.console.ShellQuoting;
-import hearsay.simulations.runner.VariantResults;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.runner.SeedResult;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Function;
@@ -10,18 +12,22 @@ import java.util.stream.Collectors;
 /// A change of a scenario, and what to learn from running it.
 ///
 /// @param settings as `--set` takes them
+/// @param runs the first runs whose seeds it repeats, as far as the budget allows
 /// @param minSeeds the seeds without which it is not worth running
-/// @param maxSeeds the seeds that it gets if the budget allows
 /// @param cost that of one of its runs, as a multiple of a first run
-/// @param judge reads the runs with the change
+/// @param suspicions the doubts that it confirms or refutes
 record Trial(
         Purpose purpose,
         SortedMap<String, String> settings,
+        List<SeedResult> runs,
         int minSeeds,
-        int maxSeeds,
         int cost,
-        Function<VariantResults, Finding> judge) {
+        List<Doubt> suspicions,
+        Function<Comparison, Finding> judge) {
     enum Purpose {
+        AVAILABILITY,
+        DEFAULT,
+        MODEL,
         ASSUMPTION,
         DURATION,
         REMEDY

@@ -21,7 +21,7 @@ public record Results(List<VariantResults> variants, boolean isChoice) {
     }
 
     /// Combines variants among whose settings the user chooses.
-    static Results ofChoice(List<VariantResults> variants) {
+    public static Results ofChoice(List<VariantResults> variants) {
         List<VariantResults> judged = new ArrayList<>();
         for (Candidate candidate : ofEach(variants).candidates()) {
             Verdict all = candidate.verdict();

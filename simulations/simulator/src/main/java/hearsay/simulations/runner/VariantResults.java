@@ -7,6 +7,7 @@ import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
+import hearsay.simulations.doubt.Settlement;
 import hearsay.simulations.limit.Estimate;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
@@ -25,6 +26,11 @@ public final class VariantResults {
     private final Verdict verdict;
 
     public VariantResults(Variant variant, Collection<SeedResult> runs) {
+        this(variant, runs, Settlement.NONE);
+    }
+
+    /// @param settlement the answers of second runs to the doubts
+    public VariantResults(Variant variant, Collection<SeedResult> runs, Settlement settlement) {
         this.variant = variant;
         this.runs = List.copyOf(runs);
         rows = runs.stream().map(SeedResult::toRow).toList();
@@ -33,7 +39,8 @@ public final class VariantResults {
                         runs.stream().map(SeedResult::verdict).toList(),
                         rows,
                         variant.seeds().count(),
-                        variant.scenario());
+                        variant.scenario(),
+                        settlement);
     }
 
     private VariantResults(
@@ -57,7 +64,8 @@ public final class VariantResults {
         RunResult first = runs.getFirst();
         return new VariantResults(
                 Variant.of(first.scenario(), SeedRange.of(first.seed(), runs.size())),
-                runs.stream().map(SeedResult::of).toList());
+                runs.stream().map(SeedResult::of).toList(),
+                first.settlement());
     }
 
     public Variant variant() {

@@ -21,12 +21,17 @@ final class NoteSyntax {
     static Doubt parse(String text) {
         for (Kind kind : Kind.values())
             if (kind.level().compareTo(Level.WARNING) >= 0 && text.startsWith(prefixOf(kind)))
-                return kind.of(text.substring(prefixOf(kind).length()));
+                return kind.about(subjectOf(kind, text), text.substring(prefixOf(kind).length()));
         return (text.startsWith(OLD_GUESSED_TIMEOUT) ? Kind.GUESSED_TIMEOUT : Kind.EARLIER_RELEASE)
                 .of(text);
     }
 
     private static String prefixOf(Kind kind) {
         return kind.keyword() + ": ";
+    }
+
+    /// A note has no place for a subject. One about a default ends with the setting to state.
+    private static String subjectOf(Kind kind, String text) {
+        return kind == Kind.DECISIVE_DEFAULT ? text.replaceFirst("(?s).* (\\S+)\\.$", "$1") : "";
     }
 }

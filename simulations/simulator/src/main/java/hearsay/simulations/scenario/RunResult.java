@@ -10,6 +10,7 @@ import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.doubt.Doubt.Level;
 import hearsay.simulations.doubt.Doubts;
+import hearsay.simulations.doubt.Settlement;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.memory.MemoryReport;
@@ -53,6 +54,7 @@ import java.util.stream.Stream;
 /// @param doubts the ways in which the run differed from real servers, or from what the scenario
 ///   intended
 /// @param load empty in a world without a capacity
+/// @param settlement the answers of second runs to its doubts
 public record RunResult(
         Scenario scenario,
         long seed,
@@ -72,8 +74,8 @@ public record RunResult(
         ServiceHistory service,
         List<OperationResult> operations,
         MemoryReport memory,
-        Optional<LoadReport> load) {
-
+        Optional<LoadReport> load,
+        Settlement settlement) {
     public RunResult {
         verdicts = List.copyOf(verdicts);
         metrics = List.copyOf(metrics);
@@ -159,7 +161,8 @@ public record RunResult(
                 service,
                 OperationResult.of(nemesis).stream().map(each -> each.withKillsOf(memory)).toList(),
                 memory,
-                load);
+                load,
+                Settlement.NONE);
     }
 
     private static Optional<Doubt> findBusyNode(World world, ShardHistory shards) {
@@ -214,6 +217,11 @@ public record RunResult(
         return with(verdicts, Stream.concat(doubts.stream(), Stream.of(doubt)).toList());
     }
 
+    /// Returns a copy with the corrections of second runs.
+    public RunResult settledBy(Settlement newSettlement, List<Metric> newMetrics) {
+        return with(verdicts, doubts, newMetrics, load, newSettlement);
+    }
+
     /// Returns the real requests that each one in the history stands for.
     public int scale() {
         return load.map(report -> report.summary().scale()).orElse(1);
@@ -227,18 +235,19 @@ public record RunResult(
         List<Metric> all = new ArrayList<>(metrics);
         all.removeAll(replaced);
         all.addAll(metrics.indexOf(replaced.getFirst()), LoadMetrics.of(report));
-        return with(verdicts, doubts, all, Optional.of(report));
+        return with(verdicts, doubts, all, Optional.of(report), settlement);
     }
 
     private RunResult with(List<InvariantResult> newVerdicts, List<Doubt> newDoubts) {
-        return with(newVerdicts, newDoubts, metrics, load);
+        return with(newVerdicts, newDoubts, metrics, load, settlement);
     }
 
     private RunResult with(
             List<InvariantResult> newVerdicts,
             List<Doubt> newDoubts,
             List<Metric> newMetrics,
-            Optional<LoadReport> newLoad) {
+            Optional<LoadReport> newLoad,
+            Settlement newSettlement) {
         return new RunResult(
                 scenario,
                 seed,
@@ -258,7 +267,8 @@ public record RunResult(
                 service,
                 operations,
                 memory,
-                newLoad);
+                newLoad,
+                newSettlement);
     }
 
     public ShardHistory shards() {

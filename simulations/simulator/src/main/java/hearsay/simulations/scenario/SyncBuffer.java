@@ -55,6 +55,7 @@ public record SyncBuffer(WorldPlan world, long hardBytes, long softBytes, long s
         var stock = new SyncBuffer(world, hardBytes, STOCK_SOFT_BYTES, STOCK_SOFT_SECONDS);
         if (lacksSoftLimit && stock.lastsSeconds() < Math.min(syncSeconds, lastsSeconds()))
             return warn(
+                    "soft-limit",
                     "The soft limit is off. Redis' 64mb for 60 s may make this sync loop. Switch yours off too, or set soft-limit.");
         boolean assumesSpeed =
                 data().rates().snapshot() == DataRates.DEFAULT.snapshot()
@@ -63,12 +64,13 @@ public record SyncBuffer(WorldPlan world, long hardBytes, long softBytes, long s
                 && syncSeconds <= lastsSeconds()
                 && SLOWDOWN * syncSeconds > lastsSeconds())
             return warn(
+                    "world.data.snapshot",
                     "At half the assumed speed, this sync loops. Paste INFO after a BGSAVE, or set world.data.snapshot.");
         return world;
     }
 
-    private WorldPlan warn(String text) {
-        return world.withNotes(List.of(Kind.DECISIVE_DEFAULT.of(text)));
+    private WorldPlan warn(String subject, String text) {
+        return world.withNotes(List.of(Kind.DECISIVE_DEFAULT.about(subject, text)));
     }
 
     /// A replica of Redis 8 takes a part of the stream during the sync, by default up to the hard

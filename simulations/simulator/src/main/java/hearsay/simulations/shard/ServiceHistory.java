@@ -13,6 +13,7 @@ import hearsay.simulations.world.Host;
 import hearsay.simulations.world.World;
 import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -45,6 +46,7 @@ public final class ServiceHistory {
 
     private final List<Request> requests;
     private final Fate[] fates;
+    private final BitSet estimated = new BitSet();
     private final ClientFailures clientFailures;
     private final long dueCount;
     private final long slowestWriteNanos;
@@ -83,10 +85,14 @@ public final class ServiceHistory {
         fates = new Fate[due.size()];
         clientFailures = index.clientFailures();
         for (int i = 0; i < fates.length; i++) {
-            fates[i] =
-                    index.isPromptSuccess(due.sourceIndex(i))
-                            ? Fate.SUCCEEDED
-                            : judge(due.get(i), index);
+            fates[i] = Fate.SUCCEEDED;
+            if (index.isPromptSuccess(due.sourceIndex(i))) continue;
+            Request request = due.get(i);
+            fates[i] = judge(request, index);
+            estimated.set(
+                    i,
+                    wasHeldBackLong(request, fates[i])
+                            && !ranges.get(index.rangeOf(request)).blocks(request));
         }
     }
 
@@ -179,6 +185,13 @@ public final class ServiceHistory {
         return fates[request];
     }
 
+    /// Returns whether a request was held back, so that only another run could show its fate.
+    ///
+    /// @param request an index in [#requests]
+    public boolean isEstimated(int request) {
+        return estimated.get(request);
+    }
+
     /// Returns whether requests that [waited][Fate#WAITED] might have overloaded the service, had
     /// they been sent in time.
     public boolean limitsThroughput() {
@@ -213,5 +226,12 @@ public final class ServiceHistory {
                 request.endNanos() - request.sentNanos()
                         > request.deadlineNanos() - request.dueNanos();
         return wasSlow || index.viewOf(request, range).blocks(request) ? Fate.FAILED : Fate.WAITED;
+    }
+
+    /// Even without a fault, a request may be due a moment before the previous reply arrives.
+    private static boolean wasHeldBackLong(Request request, Fate fate) {
+        if (!request.wasSent()) return request.isUnfinished();
+        return request.sentNanos() - request.dueNanos()
+                > (fate == Fate.SUCCEEDED ? Gap.MIN_NANOS : 0);
     }
 }

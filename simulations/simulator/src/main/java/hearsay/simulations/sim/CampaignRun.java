@@ -4,6 +4,7 @@ import hearsay.simulations.report.AnswerText;
 import hearsay.simulations.report.OutputDirectory;
 import hearsay.simulations.report.ViolationFormatter;
 import hearsay.simulations.rerun.SecondRuns;
+import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.RunJournal;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.SeedResult;
@@ -85,6 +86,8 @@ public record CampaignRun(Variant variant, boolean showAll, PrintWriter out) {
                                     secondRuns.set(secondRunner.run(finished.first()));
                                     // The reported speed is that of the first runs.
                                     startNanos.addAndGet(System.nanoTime() - endNanos);
+                                    return Results.ofEach(
+                                            List.of(secondRuns.get().applyTo(finished.first())));
                                 },
                                 reporter)
                         .first();

@@ -22,8 +22,11 @@ import hearsay.simulations.report.AnswerText;
 import hearsay.simulations.report.OutputDirectory;
 import hearsay.simulations.report.ResultJson;
 import hearsay.simulations.report.ViolationFormatter;
+import hearsay.simulations.rerun.SecondRuns;
 import hearsay.simulations.runner.Experiment;
 import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.VariantResults;
+import hearsay.simulations.runner.WorldPool;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
@@ -91,6 +94,7 @@ public final class ReplayCommand implements Callable<Integer> {
 
     @Mixin JsonOption jsonOption = new JsonOption();
     @Mixin private ScenarioOptions options = new ScenarioOptions();
+    @Mixin private SecondRunOptions secondRunOptions = new SecondRunOptions();
 
     @Mixin private ReportOption report = new ReportOption();
 
@@ -154,6 +158,7 @@ public final class ReplayCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         String error = report.validationError();
         if (!error.isEmpty()) throw usageError(error);
+        secondRunOptions.check(spec);
         Path directory = Path.of(seedOrPath);
         boolean isDirectory = scenarioName.isEmpty() && !Files.isRegularFile(directory);
         options.guard(
@@ -199,7 +204,12 @@ public final class ReplayCommand implements Callable<Integer> {
     private int replay(Scenario scenario, String file, long seed, @Nullable String recordedHash)
             throws IOException, InterruptedException {
         Scenario replayed = scenario.withCriteria(scenario.criteria().forReplay());
-        RunResult result = Experiment.record(List.of(replayed), seed).getFirst();
+        List<RunResult> runs = Experiment.record(List.of(replayed), seed);
+        SecondRuns secondRuns =
+                secondRunOptions
+                        .rerunner(options, file, WorldPool.CORES, spec.commandLine().getErr())
+                        .settle(VariantResults.of(runs));
+        RunResult result = secondRuns.applyTo(runs.getFirst());
         Verdict verdict = Verdict.of(result);
         print(result);
         List<EventLogEntry> entries = result.eventLog().entries();
@@ -212,7 +222,7 @@ public final class ReplayCommand implements Callable<Integer> {
                         ViolationFormatter.formatAll(
                                 result, options.commandLineBuilder(file).replayCommand(seed)));
         writer().println();
-        AnswerText.of(result, showAll).print(writer());
+        AnswerText.of(result, showAll).secondRuns(secondRuns).print(writer());
         for (Limit limit : scenario.criteria().limits())
             if (verdict.limits().stream().noneMatch(judged -> judged.limit().equals(limit.text())))
                 writer().print(

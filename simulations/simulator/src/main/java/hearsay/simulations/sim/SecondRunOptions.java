@@ -1,24 +1,21 @@
 package hearsay.simulations.sim;
 
-import hearsay.simulations.rerun.SecondRuns;
+import hearsay.simulations.rerun.Rerunner;
 import hearsay.simulations.runner.Experiment;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.runner.Variant;
 import hearsay.simulations.runner.VariantResults;
-import hearsay.simulations.scenario.Scenario;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.SortedMap;
-import java.util.function.Function;
+import java.util.TreeMap;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/// The option of `sim` that sets the budget of its [SecondRuns], which it makes with a progress
-/// bar.
+/// The option that sets the budget of the second runs, which get a progress bar.
 final class SecondRunOptions {
     @Option(
             names = "--second-runs",
@@ -35,18 +32,15 @@ final class SecondRunOptions {
                     "--second-runs must be at least 0, but was " + budget.orElse(0) + ".");
     }
 
-    SecondRuns run(
-            VariantResults first,
-            Function<SortedMap<String, String>, Scenario> loader,
-            boolean triesRemedies,
-            int threadCount,
-            PrintWriter errors)
-            throws IOException, InterruptedException {
-        return SecondRuns.of(
-                first,
-                loader,
+    Rerunner rerunner(
+            ScenarioOptions options, String scenario, int threadCount, PrintWriter errors) {
+        return new Rerunner(
+                changes -> {
+                    var settings = new TreeMap<>(options.settings());
+                    settings.putAll(changes);
+                    return options.loadScenario(scenario, settings);
+                },
                 budget.map(OptionalInt::of).orElse(OptionalInt.empty()),
-                triesRemedies,
                 variants -> run(variants, threadCount, errors));
     }
 

@@ -23,6 +23,7 @@ import hearsay.simulations.report.OutputDirectory;
 import hearsay.simulations.report.ResultJson;
 import hearsay.simulations.report.SecondRun;
 import hearsay.simulations.report.ViolationFormatter;
+import hearsay.simulations.rerun.Rerunner;
 import hearsay.simulations.rerun.SecondRuns;
 import hearsay.simulations.runner.Experiment;
 import hearsay.simulations.runner.RunJournal;
@@ -257,7 +258,11 @@ public final class SimCommand implements Callable<Integer> {
                                         + runSeed,
                         showAll,
                         spec)
-                .run(runner(), Optional.ofNullable(outputDirectory), pageOptions.report());
+                .run(
+                        runner(),
+                        finished -> rerunner().settle(finished, grid::settingsOf),
+                        Optional.ofNullable(outputDirectory),
+                        pageOptions.report());
     }
 
     private TerminalRunner runner() {
@@ -413,10 +418,10 @@ public final class SimCommand implements Callable<Integer> {
         try (var printer = new RunProgressPrinter(errors())) {
             runs = Experiment.record(scenarios, seedValue, printer.progress());
         }
-        RunResult result = runs.getFirst();
         long elapsedNanos = System.nanoTime() - startNanos;
         SecondRuns secondRuns =
-                runAgain(VariantResults.of(List.of(result)), scenario.fix().isEmpty());
+                runAgain(VariantResults.of(runs.subList(0, 1)), scenario.fix().isEmpty());
+        RunResult result = secondRuns.applyTo(runs.getFirst());
         AnswerText text = AnswerText.of(result, showAll).secondRuns(secondRuns);
         Optional<SecondRun> second =
                 scenario.fix().map(fix -> new SecondRun(fix, result, runs.getLast()));
@@ -552,19 +557,14 @@ public final class SimCommand implements Callable<Integer> {
 
     private SecondRuns runAgain(VariantResults first, boolean triesRemedies)
             throws IOException, InterruptedException {
-        SecondRuns runs =
-                secondRunOptions.run(
-                        first,
-                        changes -> {
-                            var settings = new TreeMap<>(options.settings());
-                            settings.putAll(changes);
-                            return options.loadScenario(scenarioName, settings);
-                        },
-                        triesRemedies,
-                        Math.min(threadCount.orElse(WorldPool.CORES), WorldPool.CORES),
-                        errors());
+        SecondRuns runs = rerunner().run(first, triesRemedies);
         JsonReport.putAll(writer(), runs.toJson().members());
         return runs;
+    }
+
+    private Rerunner rerunner() {
+        int threads = Math.min(threadCount.orElse(WorldPool.CORES), WorldPool.CORES);
+        return secondRunOptions.rerunner(options, scenarioName, threads, errors());
     }
 
     private void putJson(VariantResults results) {

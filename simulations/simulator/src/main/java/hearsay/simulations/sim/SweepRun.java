@@ -30,7 +30,11 @@ public record SweepRun(
         CommandSpec spec) {
 
     /// Returns the exit code.
-    public int run(TerminalRunner runner, Optional<Path> directory, ReportOption page)
+    public int run(
+            TerminalRunner runner,
+            TerminalRunner.Sequel sequel,
+            Optional<Path> directory,
+            ReportOption page)
             throws IOException, InterruptedException {
         if (directory.isPresent()) {
             Optional<String> conflict = OutputDirectory.findSummaryConflict(directory.get());
@@ -38,7 +42,11 @@ public record SweepRun(
                 throw new CommandFailedException(BadStory.EXIT_CODE, conflict.get());
         }
         Results results =
-                runner.run(variants, /* isChoice= */ true, finished -> report(finished, directory));
+                runner.run(
+                        variants,
+                        /* isChoice= */ true,
+                        sequel,
+                        finished -> report(finished, directory));
         page.write(new SweepReport(results, commandOf, command()), spec.commandLine().getOut());
         return results.verdict().exitCode();
     }

@@ -39,12 +39,12 @@ public record TerminalRunner(
     /// @param report receives the results, also those of an interrupted experiment
     public Results run(List<Variant> variants, boolean isChoice, Reporter report)
             throws IOException, InterruptedException {
-        return run(variants, isChoice, results -> {}, report);
+        return run(variants, isChoice, results -> results, report);
     }
 
     /// Work between the last run and the report. After Ctrl-C, the report comes without it.
-    interface Sequel {
-        void accept(Results results) throws IOException, InterruptedException;
+    public interface Sequel {
+        Results complete(Results results) throws IOException, InterruptedException;
     }
 
     Results run(List<Variant> variants, boolean isChoice, Sequel sequel, Reporter report)
@@ -68,7 +68,7 @@ public record TerminalRunner(
                     InterruptHook.open(() -> reportPartial(experiment.interrupt(), bar, report))) {
                 results = experiment.run();
                 bar.close();
-                sequel.accept(results);
+                results = sequel.complete(results);
             }
             InterruptHook.awaitExitIfInterrupted();
         }

@@ -18,7 +18,6 @@ import hearsay.simulations.binary.BinaryServer;
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.disk.SimulatedDisk;
 import hearsay.simulations.doubt.Doubt;
-import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.PlatformEvents.Cause;
@@ -505,7 +504,7 @@ public final class Host {
     }
 
     void recordImprovements(SimulatedNode node) {
-        doubts.addAll(Kind.MODEL_DIFFERENCE.ofEach(node.improvementNotices()));
+        doubts.addAll(node.modelDifferences());
     }
 
     void onProcessExit(SimulatedProcess exited) {

@@ -30,6 +30,7 @@ import hearsay.node.port.Environment;
 import hearsay.node.server.Conditions;
 import hearsay.rules.ProtocolRules;
 import hearsay.simulations.disk.ProcessDisk;
+import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.network.Dns;
@@ -39,13 +40,13 @@ import hearsay.simulations.network.NetworkEndpoint;
 import hearsay.simulations.runtime.Simulation;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A Redis process from start to exit: the real actor on simulated ports. When it exits, all its
@@ -356,26 +357,27 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
             sender.accept(new NodeActor.TaskCompleted(server.blockedClients()::releasePaused));
     }
 
-    /// See [Host#improvementNotices].
-    List<String> improvementNotices() {
+    /// Returns the ways in which this node has acted unlike a real server. The subject of an
+    /// improvement is its ID.
+    List<Doubt> modelDifferences() {
         if (member == null || parts == null) return List.of();
         var version = parts.server().settings().server().version();
-        var notices =
-                member.appliedImprovements().stream()
-                        .filter(version::isImprovedBy)
-                        .map(rule ->
+        List<Doubt> doubts = new ArrayList<>();
+        for (var rule : member.appliedImprovements())
+            if (version.isImprovedBy(rule))
+                doubts.add(
+                        Doubt.Kind.MODEL_DIFFERENCE.about(
+                                rule.id(),
                                 IMPROVEMENT_NOTICE.formatted(
                                         rule.id(),
                                         version,
                                         version.withoutImprovements(),
-                                        rule.description()));
-        return Stream.concat(
-                        notices,
-                        member.hasSeenReplicaCycle()
-                                ? Stream.of(
-                                        "Two nodes were replicas of each other. A real server can then loop forever (valkey#651), which the model does not do; check with --server.")
-                                : Stream.empty())
-                .toList();
+                                        rule.description())));
+        if (member.hasSeenReplicaCycle())
+            doubts.add(
+                    Doubt.Kind.MODEL_DIFFERENCE.of(
+                            "Two nodes were replicas of each other. A real server can then loop forever (valkey#651), which the model does not do; check with --server."));
+        return doubts;
     }
 
     @Override

@@ -604,7 +604,8 @@ public final class World implements AutoCloseable {
         if (plan.heartbeatMode() == HeartbeatMode.FAST
                 && hosts.values().stream().anyMatch(host -> host.disk().wasSlowedDown()))
             doubts.add(
-                    Kind.MODEL_DIFFERENCE.of(
+                    Kind.MODEL_DIFFERENCE.about(
+                            "heartbeats",
                             "With fast heartbeats, a slow disk does not stall the saves of nodes.conf, as it does on real servers. Use heartbeats = exact."));
         rulesMonitor.ifPresent(monitor -> doubts.addAll(monitor.doubts()));
         for (Host host : hosts.values()) doubts.addAll(host.doubts());

@@ -10,6 +10,7 @@ import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
 import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.rerun.AdviceFixture;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
@@ -233,7 +234,7 @@ class OutcomeReportTest {
                         "LIMIT EXCEEDED",
                         "are lost if their master restarts empty",
                         "After the end, Hearsay restarted 7000",
-                        "stock Redis would have loaded a snapshot")
+                        "With stock Redis' snapshots")
                 .doesNotContain("appendonly");
     }
 
@@ -327,7 +328,7 @@ class OutcomeReportTest {
         String text =
                 "about = x, lasts = 25s, workloads = [{ kind = counters, rate = 20 }]\n" + keys;
         var result = ScenarioRun.of(ScenarioFile.read(text, "it.conf", new TreeMap<>()), 1);
-        var answer = Answer.of(result);
+        var answer = AdviceFixture.settled(result);
         return answer.headline().text()
                 + answer.sentences()
                 + answer.verdict().doubts(Doubt.Level.WARNING);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.simulations.check.KeyLifetime;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.page.RunData;
+import hearsay.simulations.rerun.AdviceFixture;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
@@ -55,8 +56,8 @@ class FailureReportingIT {
                 .containsSubsequence(
                         "into a full-sync loop",
                         "Replica 7001 is in a full-sync loop",
-                        "client-output-buffer-limit",
                         "invariants held");
+        assertThat(AdviceFixture.advice(result)).contains("client-output-buffer-limit");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package hearsay.simulations.rerun;
 
+import hearsay.simulations.answer.Answer;
 import hearsay.simulations.runner.Experiment;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.RunResult;
@@ -18,18 +19,33 @@ public final class AdviceFixture {
     }
 
     static String advice(VariantResults first, OptionalInt budget) {
-        String text = ScenarioFormatter.of(first.scenario());
+        return String.join("\n", answer(first, budget).findings().advice());
+    }
+
+    /// Returns the answer after the second runs that can change the verdict.
+    public static Answer settled(RunResult result) {
+        var first = VariantResults.of(List.of(result));
         try {
-            SecondRuns runs =
-                    SecondRuns.of(
-                            first,
-                            settings -> ScenarioFile.read(text, "test.conf", settings),
-                            budget,
-                            /* triesRemedies= */ true,
-                            variants -> new Experiment(variants).run().variants());
-            return String.join("\n", runs.addTo(first.answer()).findings().advice());
+            return Answer.of(rerunnerOf(first, OptionalInt.empty()).settle(first).applyTo(result));
         } catch (IOException | InterruptedException e) {
             throw new AssertionError(e);
         }
+    }
+
+    static Answer answer(VariantResults first, OptionalInt budget) {
+        try {
+            SecondRuns runs = rerunnerOf(first, budget).run(first, /* triesRemedies= */ true);
+            return runs.addTo(runs.applyTo(first).answer());
+        } catch (IOException | InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    static Rerunner rerunnerOf(VariantResults first, OptionalInt budget) {
+        String text = ScenarioFormatter.of(first.scenario());
+        return new Rerunner(
+                settings -> ScenarioFile.read(text, "test.conf", settings),
+                budget,
+                variants -> new Experiment(variants).run().variants());
     }
 }

@@ -96,6 +96,18 @@ class SecondRunsTest {
     }
 
     @Test
+    void undecided_limit_is_decided_in_a_longer_run() {
+        String text =
+                """
+                workloads = [{ kind = sets, rate = 20 }], lasts = 3s, world.node-timeout = 1s
+                faults = [{ at = 2800ms, crash = 7000 }], limits = ["worst time without a synced replica < 5s"]
+                """;
+
+        assertThat(advice(run(text)))
+                .containsPattern("In a longer run \\(--set lasts=9s\\), .* is exceeded");
+    }
+
+    @Test
     void setting_of_the_workloads_changes_each() {
         Map<String, String> setting = Map.of("workloads.retry.attempts", "2");
 

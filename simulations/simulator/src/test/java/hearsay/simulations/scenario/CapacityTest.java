@@ -11,6 +11,7 @@ import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Settlement;
 import hearsay.simulations.story.BadStory;
 import hearsay.simulations.testbed.RuntimeKind;
 import java.util.List;
@@ -89,7 +90,8 @@ class CapacityTest {
                                         List.of(passed, Verdict.of(stopped)),
                                         List.of(),
                                         2,
-                                        stopped.scenario())
+                                        stopped.scenario(),
+                                        Settlement.NONE)
                                 .outcome())
                 .isNotEqualTo(Outcome.PASSED);
     }

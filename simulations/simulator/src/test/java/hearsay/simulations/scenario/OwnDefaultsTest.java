@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.simulations.answer.Answer;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.doubt.Doubt.Kind;
+import hearsay.simulations.rerun.AdviceFixture;
 import hearsay.simulations.world.Origin;
 import hearsay.simulations.world.WorldConfig;
 import java.util.List;
@@ -30,7 +31,11 @@ class OwnDefaultsTest {
         assertThat(Answer.of(unset).differences())
                 .contains(
                         "Unlike stock Redis: down-after-milliseconds 2000, rdb-del-sync-files yes, save \"\".");
-        assertThat(isWarned(unset)).isTrue();
+        assertThat(AdviceFixture.settled(unset).warnings())
+                .singleElement()
+                .asString()
+                .containsPattern("down-after=30s.*is exceeded with 3\\d");
+        assertThat(isWarned(run(text.replace("< 8s", "< 1m")))).isFalse();
         assertThat(isWarned(run(text + "world.sentinels.down-after = 2s"))).isFalse();
     }
 
@@ -147,6 +152,6 @@ class OwnDefaultsTest {
     }
 
     private static boolean isWarned(RunResult run) {
-        return Answer.of(run).verdict().has(Kind.DECISIVE_DEFAULT);
+        return AdviceFixture.settled(run).verdict().has(Kind.DECISIVE_DEFAULT);
     }
 }

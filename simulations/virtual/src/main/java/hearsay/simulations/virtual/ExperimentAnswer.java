@@ -47,7 +47,7 @@ import java.util.stream.Collectors;
 /// The results of an experiment, in the types that the test kit shares with the simulator.
 ///
 /// @param rule present for a protocol test
-/// @param secondRuns makes them when a text or a page is first asked for
+/// @param secondRuns completes them when a text or a page is first asked for
 record ExperimentAnswer(
         Results results,
         Sweep sweep,

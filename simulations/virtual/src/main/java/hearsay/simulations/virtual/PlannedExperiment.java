@@ -13,6 +13,7 @@ import hearsay.simulations.limit.LimitSyntax;
 import hearsay.simulations.museum.KnownBug;
 import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.report.OutputDirectory;
+import hearsay.simulations.rerun.Rerunner;
 import hearsay.simulations.rerun.SecondRuns;
 import hearsay.simulations.runner.Experiment;
 import hearsay.simulations.runner.Results;
@@ -73,7 +74,7 @@ record PlannedExperiment(Plan plan) {
             Optional<String> conflict = OutputDirectory.findSummaryConflict(directory.get());
             if (conflict.isPresent()) throw new IllegalArgumentException(conflict.get());
         }
-        Results results =
+        Results first =
                 experimentOf(variants)
                         .asChoice()
                         .journal(
@@ -83,44 +84,51 @@ record PlannedExperiment(Plan plan) {
                                                 RulesClassPath.withDependencies(variants),
                                                 /* resumes= */ true)))
                         .run();
+        Rerunner rerunner = rerunner(programs);
+        boolean isSweep = !first.first().variant().settings().isEmpty();
+        SecondRuns settled = isSweep ? SecondRuns.NONE : rerunner.settle(first.first());
         var answer =
                 new ExperimentAnswer(
-                        results,
+                        isSweep
+                                ? rerunner.settle(first, sweep::settingsOf)
+                                : Results.ofChoice(List.of(settled.applyTo(first.first()))),
                         sweep,
                         commandOf(variants, plan.scenario(), all(Option.SERVER)),
                         Optional.empty(),
-                        lazySecondRuns(results.first(), programs));
+                        lazyAdvice(rerunner, first.first(), settled));
         if (directory.isPresent()) answer.save(directory.get());
         return answer;
     }
 
-    /// Most tests pass without printing their answer, and so need no second runs.
-    private Supplier<SecondRuns> lazySecondRuns(
-            VariantResults first, List<Optional<ServerProgram>> programs) {
+    private Rerunner rerunner(List<Optional<ServerProgram>> programs) {
+        return new Rerunner(
+                changes -> {
+                    SortedMap<String, String> settings = settings();
+                    settings.putAll(changes);
+                    return load(settings, programs);
+                },
+                OptionalInt.empty(),
+                variants -> experimentOf(variants).run().variants());
+    }
+
+    /// Most tests pass without printing their answer, and so need no advice.
+    private static Supplier<SecondRuns> lazyAdvice(
+            Rerunner rerunner, VariantResults first, SecondRuns settled) {
         var made = new AtomicReference<SecondRuns>();
         return () -> {
-            if (made.get() == null) made.set(runAgain(first, programs));
+            if (made.get() == null) made.set(advise(rerunner, first, settled));
             return Objects.requireNonNull(made.get());
         };
     }
 
-    private SecondRuns runAgain(VariantResults first, List<Optional<ServerProgram>> programs) {
+    private static SecondRuns advise(Rerunner rerunner, VariantResults first, SecondRuns settled) {
         try {
-            return SecondRuns.of(
-                    first,
-                    changes -> {
-                        SortedMap<String, String> settings = settings();
-                        settings.putAll(changes);
-                        return load(settings, programs);
-                    },
-                    OptionalInt.empty(),
-                    /* triesRemedies= */ true,
-                    variants -> experimentOf(variants).run().variants());
+            return rerunner.advise(first, settled, /* triesRemedies= */ true);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return SecondRuns.NONE;
+            return settled;
         }
     }
 

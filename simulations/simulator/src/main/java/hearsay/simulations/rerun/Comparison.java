@@ -1,0 +1,179 @@
+package hearsay.simulations.rerun;
+
+import hearsay.simulations.answer.Harm;
+import hearsay.simulations.answer.Harms;
+import hearsay.simulations.answer.LimitResult;
+import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.answer.RunSummary;
+import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.doubt.Settlement;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.VariantResults;
+import hearsay.simulations.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Some seeds without and with a change. Its methods describe their differences as clauses.
+///
+/// @param first all runs without the change
+/// @param changed the scenario with it
+record Comparison(
+        VariantResults first, List<SeedResult> before, Scenario changed, List<SeedResult> after) {
+    /// Chance alone seldom changes an amount by this factor.
+    private static final double CLEAR_FACTOR = 2;
+
+    private static final double CLEAR_OUTAGE_MILLIS = 1_000;
+
+    /// Returns whether all changed runs have reached their end and did what they set out to do.
+    boolean isConclusive() {
+        return after.stream()
+                .allMatch(run -> run.runSummary().isPresent() && !run.isInconclusive());
+    }
+
+    /// Returns whether the changed runs decide every limit that the first ones have decided.
+    boolean decidesAsMuch() {
+        return isConclusive() && turnedLimits((was, is) -> !isDecided(is)).isEmpty();
+    }
+
+    /// A limit on a failover that no run needed is no open question.
+    static boolean isDecided(LimitResult limit) {
+        return limit.outcome() != Outcome.UNDECIDED || limit.isVacuous();
+    }
+
+    /// Returns the seeds as a range, or else as a list.
+    String seeds() {
+        var range = new SeedRange(after.getFirst().seed(), after.getLast().seed());
+        return range.count() == after.size()
+                ? range.toString()
+                : after.stream()
+                        .map(run -> Long.toString(run.seed()))
+                        .collect(Collectors.joining(","));
+    }
+
+    /// Describes the limits whose outcome has changed in a way that the filter accepts.
+    List<String> turnedLimits(BiPredicate<LimitResult, LimitResult> filter) {
+        List<String> clauses = new ArrayList<>();
+        List<LimitResult> results = judge(changed, after).limits();
+        for (LimitResult was : judge(first.scenario(), before).limits())
+            for (LimitResult is : results)
+                if (is.limit().equals(was.limit())
+                        && is.outcome() != was.outcome()
+                        && filter.test(was, is)) clauses.add(describe(is));
+        return clauses;
+    }
+
+    private static String describe(LimitResult limit) {
+        String result =
+                limit.isVacuous()
+                        ? "has nothing to measure"
+                        : "is " + limit.word().toLowerCase(Locale.ROOT);
+        return "the limit \"%s\" %s%s"
+                .formatted(
+                        limit.limit(),
+                        result,
+                        limit.evidence()
+                                .filter(shown -> Double.isFinite(shown.value()))
+                                .map(shown -> " with " + shown.formatted())
+                                .orElse(""));
+    }
+
+    /// Repeats the few runs until they are as many as the first, which a sum or a percentile needs.
+    private Verdict judge(Scenario scenario, List<SeedResult> few) {
+        int count = first.runs().size();
+        List<SeedResult> runs =
+                IntStream.range(0, count).mapToObj(i -> few.get(i % few.size())).toList();
+        return Verdict.ofRuns(
+                runs.stream().map(SeedResult::verdict).toList(),
+                runs.stream().map(SeedResult::toRow).toList(),
+                count,
+                scenario.withCriteria(first.scenario().criteria().lenient()),
+                Settlement.NONE);
+    }
+
+    /// Describes each serious harm and each violation that no first run has had.
+    List<String> newDamage() {
+        List<RunSummary> summaries = summariesOf(after);
+        List<String> clauses = new ArrayList<>();
+        for (Harm harm : Harms.worstIn(summaries))
+            if (isClear(harm) && Harms.count(harm, first.summaries()) == 0)
+                clauses.add(
+                        Harms.describeWorst(harm, summaries) + share(Harms.count(harm, summaries)));
+        after.stream()
+                .flatMap(run -> run.verdict().violated().stream())
+                .distinct()
+                .filter(invariant -> !first.verdict().violated().contains(invariant))
+                .forEach(invariant -> clauses.add(invariant + " is violated"));
+        return clauses;
+    }
+
+    /// Any failover loses the few writes that were on their way, or not, depending on its moment.
+    private static boolean isClear(Harm harm) {
+        return harm.kind().isSerious()
+                && (harm.kind() != Harm.Kind.LOST_WRITES
+                        || harm.size() >= new Symptom.Amount(MetricId.LOST_WRITES).resolution());
+    }
+
+    /// Describes the serious harms that the change avoids, apart from those that [#amounts] has.
+    List<String> avoidedDamage() {
+        return Harms.worstIn(summariesOf(before)).stream()
+                .filter(harm -> harm.kind() != Harm.Kind.LOST_WRITES && harm.kind().isSerious())
+                .filter(harm -> Harms.count(harm, summariesOf(after)) == 0)
+                .map(harm -> "it does not happen that " + harm.clause())
+                .toList();
+    }
+
+    /// Describes the operations, such as a reshard, that only the changed runs leave unfinished.
+    List<String> unfinishedOperations() {
+        if (first.verdict().incompleteOperation().isPresent()) return List.of();
+        return after.stream()
+                .flatMap(run -> run.verdict().incompleteOperation().stream())
+                .limit(1)
+                .map(operation -> operation.summary())
+                .toList();
+    }
+
+    /// Describes a clear change of the lost writes or of the outage.
+    List<String> amounts() {
+        List<String> clauses = new ArrayList<>();
+        var lost = new Symptom.Amount(MetricId.LOST_WRITES);
+        boolean isNewLoss = Harms.largestSize(Harm.Kind.LOST_WRITES, first.summaries()) == 0;
+        if (!isNewLoss && differs(lost, lost.resolution()))
+            clauses.add(
+                    "%s writes are lost instead of %s"
+                            .formatted(lost.formatMean(after), lost.formatMean(before)));
+        var outage = new Symptom.Amount(MetricId.OUTAGE);
+        if (differs(outage, CLEAR_OUTAGE_MILLIS))
+            clauses.add(
+                    "the outage is %s instead of %s"
+                            .formatted(outage.formatMean(after), outage.formatMean(before)));
+        return clauses;
+    }
+
+    private boolean differs(Symptom symptom, double resolution) {
+        return exceeds(symptom, before, after, resolution)
+                || exceeds(symptom, after, before, resolution);
+    }
+
+    /// An outage without an end is among the serious harms.
+    private static boolean exceeds(
+            Symptom symptom, List<SeedResult> worse, List<SeedResult> better, double resolution) {
+        double high = Symptom.mean(worse, symptom::least);
+        double low = Symptom.mean(better, symptom::most);
+        return Double.isFinite(high) && high >= CLEAR_FACTOR * low && high - low >= resolution;
+    }
+
+    /// Returns ` in 2 of 10 runs`, or "" for a single run.
+    String share(long count) {
+        return after.size() == 1 ? "" : " in %s of %s runs".formatted(count, after.size());
+    }
+
+    private static List<RunSummary> summariesOf(List<SeedResult> runs) {
+        return runs.stream().flatMap(run -> run.runSummary().stream()).toList();
+    }
+}

@@ -1,0 +1,193 @@
+package hearsay.simulations.rerun;
+
+import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.doubt.Settlement;
+import hearsay.simulations.runner.Results;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.Variant;
+import hearsay.simulations.runner.VariantResults;
+import hearsay.simulations.scenario.MemoryEstimate;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.story.BadStory;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/// Makes the [SecondRuns] of finished runs, within one budget.
+///
+/// @param loader returns the user's scenario with further settings
+/// @param budget the most runs to make for a scenario, or for each point of a sweep; empty for the
+///   default
+public record Rerunner(
+        Function<SortedMap<String, String>, Scenario> loader, OptionalInt budget, Runner runner) {
+    /// Runs the changed scenarios.
+    public interface Runner {
+        List<VariantResults> run(List<Variant> variants) throws IOException, InterruptedException;
+    }
+
+    /// Makes all second runs.
+    ///
+    /// @param triesRemedies false if the caller has run the scenario's own fix
+    public SecondRuns run(VariantResults first, boolean triesRemedies)
+            throws IOException, InterruptedException {
+        return advise(first, settle(first), triesRemedies);
+    }
+
+    /// Makes only the runs that can change the verdict. They leave half of the budget to the rest.
+    public SecondRuns settle(VariantResults first) throws IOException, InterruptedException {
+        return settle(first, Map.of(), Budget.defaultFor(first) / 2);
+    }
+
+    /// Adds the runs that only give advice.
+    public SecondRuns advise(VariantResults first, SecondRuns settled, boolean triesRemedies)
+            throws IOException, InterruptedException {
+        // Real servers are too slow for guesses.
+        if (!canBeRepeated(first) || first.scenario().world().servers().hasRealServers())
+            return settled;
+        var remedies = new Remedies(first);
+        List<Trial> trials = new ArrayList<>(Assumptions.of(first));
+        LongerRun.plan(first).ifPresent(trials::addFirst);
+        if (triesRemedies) trials.addAll(remedies.trials());
+        int whole = Budget.defaultFor(first);
+        int left =
+                budget.isPresent()
+                        ? budget.getAsInt() - settled.cost()
+                        : Math.max(whole / 2, whole - settled.cost());
+        return settled.plus(runTrials(first, Map.of(), trials, left), remedies.symptomName());
+    }
+
+    /// Settles the doubts at each point of a sweep that may be chosen. Points with the same kind of
+    /// difference share the warning of the first.
+    ///
+    /// @param settingsOf returns the settings that make a point of the user's scenario
+    public Results settle(Results sweep, Function<Variant, Map<String, String>> settingsOf)
+            throws IOException, InterruptedException {
+        boolean hasChoice = !sweep.approved().isEmpty();
+        List<Doubt> warnings = new ArrayList<>();
+        List<VariantResults> points = new ArrayList<>();
+        for (VariantResults point : sweep.variants()) {
+            boolean isRuledOut = hasChoice && point.verdict().outcome() == Outcome.VIOLATED;
+            SecondRuns runs =
+                    settle(
+                            point,
+                            settingsOf.apply(point.variant()),
+                            isRuledOut ? 0 : Budget.defaultForPoint(point));
+            Settlement found = runs.settlement();
+            for (Doubt doubt : found.confirmed())
+                if (warnings.stream().noneMatch(doubt::matches))
+                    warnings.add(
+                            doubt.kind()
+                                    .about(
+                                            doubt.subject(),
+                                            "%s That was run with %s."
+                                                    .formatted(doubt.text(), point.label())));
+            List<Doubt> shared = new Settlement(List.of(), warnings).settle(found.confirmed());
+            points.add(runs.applyTo(point, new Settlement(found.refuted(), shared)));
+        }
+        return Results.ofChoice(points);
+    }
+
+    /// The default budget also pays for measuring an availability that decides a limit.
+    private SecondRuns settle(VariantResults first, Map<String, String> settings, int defaultBudget)
+            throws IOException, InterruptedException {
+        if (!canBeRepeated(first)) return SecondRuns.NONE;
+        List<Trial> trials = Suspicions.of(first);
+        int measuring =
+                trials.stream()
+                        .filter(trial -> trial.purpose() == Trial.Purpose.AVAILABILITY)
+                        .mapToInt(Trial::minSeeds)
+                        .sum();
+        return runTrials(first, settings, trials, budget.orElse(defaultBudget + measuring));
+    }
+
+    /// Steps expect exact times, and a user's class may have side effects.
+    private boolean canBeRepeated(VariantResults first) {
+        Scenario scenario = first.scenario();
+        return !budget.equals(OptionalInt.of(0))
+                && first.summaries().size() == first.variant().seeds().count()
+                && first.verdict().outcome() != Outcome.INCONCLUSIVE
+                && !scenario.hasSteps()
+                && scenario.programs().stream().noneMatch(each -> each.kind().equals("class"));
+    }
+
+    private SecondRuns runTrials(
+            VariantResults first, Map<String, String> settings, List<Trial> wanted, int runCount)
+            throws IOException, InterruptedException {
+        List<Trial> trials = new ArrayList<>();
+        List<Scenario> scenarios = new ArrayList<>();
+        List<SecondRuns.Result> results = new ArrayList<>();
+        for (Trial trial : wanted) {
+            try {
+                scenarios.add(load(settings, trial));
+                trials.add(trial);
+            } catch (BadStory refusal) {
+                // A remedy need not fit this scenario, but a plausible number should.
+                if (trial.purpose() == Trial.Purpose.ASSUMPTION)
+                    results.add(refused(trial, refusal));
+            }
+        }
+
+        int[] seedCounts = Budget.divide(runCount, trials);
+        List<Variant> variants = new ArrayList<>();
+        for (int i = 0; i < seedCounts.length; i++)
+            for (SeedResult run : trials.get(i).runs().subList(0, seedCounts[i]))
+                variants.add(Variant.of(scenarios.get(i), SeedRange.of(run.seed(), 1)));
+        Iterator<VariantResults> finished;
+        try {
+            finished =
+                    (variants.isEmpty() ? List.<VariantResults>of() : runner.run(variants))
+                            .iterator();
+        } catch (OutOfMemoryError | BadStory e) {
+            // The first runs have their answer, which a second one must not take from them.
+            return new SecondRuns(results, trials, "");
+        }
+
+        List<Trial> untried = new ArrayList<>();
+        // A scenario's parameter and the key that it fills give the same runs.
+        Set<List<Long>> histories = new HashSet<>(); // never iterated
+        for (int i = 0; i < seedCounts.length; i++) {
+            Trial trial = trials.get(i);
+            List<SeedResult> after = new ArrayList<>();
+            while (after.size() < seedCounts[i]) after.add(finished.next().runs().getFirst());
+            if (after.isEmpty()) {
+                untried.add(trial);
+                continue;
+            }
+            var runs =
+                    new Comparison(
+                            first, trial.runs().subList(0, after.size()), scenarios.get(i), after);
+            Trial.Finding finding = trial.judge().apply(runs);
+            if (finding.gain() == 0 || histories.add(after.stream().map(SeedResult::hash).toList()))
+                results.add(new SecondRuns.Result(trial, Optional.of(runs), finding));
+        }
+        return new SecondRuns(results, untried, "");
+    }
+
+    /// @throws BadStory if the changed scenario is invalid, or too large for the heap
+    private Scenario load(Map<String, String> settings, Trial trial) {
+        var all = new TreeMap<>(settings);
+        all.putAll(trial.settings());
+        Scenario scenario = loader.apply(all);
+        var unused = MemoryEstimate.forCurrentJvm().maxWorlds(scenario);
+        return scenario;
+    }
+
+    private static SecondRuns.Result refused(Trial trial, BadStory refusal) {
+        String reason = refusal.mistakes().getFirst().text().replaceFirst("\\. .*|\\.$", "");
+        String sentence =
+                "With %s, the scenario cannot start: %s."
+                        .formatted(Trial.describe(trial.settings()), reason);
+        return new SecondRuns.Result(trial, Optional.empty(), new Trial.Finding(true, sentence));
+    }
+}
