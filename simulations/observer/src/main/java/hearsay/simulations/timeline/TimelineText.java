@@ -98,13 +98,13 @@ public record TimelineText(List<Line> lines, int omittedCount, long startNanos) 
                         ? ""
                         : "%s more %s. "
                                 .formatted(omittedCount, omittedCount == 1 ? "change" : "changes");
-        text.add(
-                " ".repeat(10)
-                        + "("
-                        + rest
-                        + "For times in the event log, add "
-                        + Durations.formatSeconds(startNanos / 1e9, 1)
-                        + ".)");
+        // The event log of real processes begins with the scenario.
+        if (startNanos > 0)
+            rest +=
+                    "For times in the event log, add "
+                            + Durations.formatSeconds(startNanos / 1e9, 1)
+                            + ".";
+        if (!rest.isEmpty()) text.add(" ".repeat(10) + "(" + rest.strip() + ")");
         return text;
     }
 

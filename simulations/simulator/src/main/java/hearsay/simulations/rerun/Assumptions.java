@@ -126,6 +126,7 @@ final class Assumptions {
         if (slow.isEmpty()) return List.of();
         SeedResult slowest = slow.getLast();
         double millis = valueOf(MetricId.LONGEST_FAILOVER, slowest);
+        // A slow disk loses no message, so only a rival can have defeated a candidate.
         boolean wereRepeated =
                 slow.stream()
                         .allMatch(run ->
@@ -136,7 +137,7 @@ final class Assumptions {
                 "a failover %s%s and %s (seed %s)"
                         .formatted(
                                 wereRepeated && Double.isFinite(millis)
-                                        ? "needs a second election"
+                                        ? "needs a second election after a split vote"
                                         : "is late",
                                 runs.share(slow.size()),
                                 Double.isFinite(millis)

@@ -164,14 +164,12 @@ final class Suspicions {
         ServerVersion exact = world.stock().version().withoutImprovements();
         plan(
                 Trial.Purpose.MODEL,
-                "the exact version",
+                "the exact version, which lacks the improvement "
+                        + String.join(" and ", doubts.stream().map(Doubt::subject).toList()),
                 settingsOf("world.version=" + exact.id()),
                 runsWith(run -> hasAny(run, doubts), Integer.MAX_VALUE),
                 doubts,
-                "Only the model has the improvement %s, so use that version."
-                        .formatted(
-                                String.join(
-                                        " and ", doubts.stream().map(Doubt::subject).toList())));
+                "Use that version to predict a real server.");
     }
 
     private void planHeartbeats() {

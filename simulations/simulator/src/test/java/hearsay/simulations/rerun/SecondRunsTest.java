@@ -83,7 +83,8 @@ class SecondRunsTest {
                                 .toList());
 
         assertThat(advice(first, OptionalInt.of(8)))
-                .containsPattern("fsync of 2 to 8 ms .* needs a second election in \\d of 8 runs");
+                .containsPattern(
+                        "fsync of 2 to 8 ms .* needs a second election after a split vote in \\d of 8 runs");
     }
 
     @Test
