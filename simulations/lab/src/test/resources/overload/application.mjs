@@ -15,12 +15,12 @@ function connect() {
   return new Redis({ sentinels: [7002, 7003, 7004].map((port) => ({ host, port })), name: "group", commandTimeout });
 }
 
-async function request(client, due, key) {
+async function request(client, due, key, start) {
   process.stdout.write(`due ${due} ${key}\n`);
   for (let attempt = 0; attempt < attempts; attempt++) {
     try {
       await client[command.toLowerCase()](key);
-      process.stdout.write(`ok ${due} ${key}\n`);
+      process.stdout.write(`ok ${due} ${key} ${Date.now() - start}\n`);
       return;
     } catch {
       await sleep(backoffMillis);
@@ -33,7 +33,7 @@ async function offerLoad(client) {
   const interval = (1000 * clients) / rate;
   for (let due = Math.random() * interval; ; due += (0.5 + Math.random()) * interval) {
     await sleep(Math.max(0, start + due - Date.now()));
-    request(client, Math.floor(due), `counter:${Math.floor(100 * Math.random())}`);
+    request(client, Math.floor(due), `counter:${Math.floor(100 * Math.random())}`, start);
   }
 }
 

@@ -14,6 +14,8 @@ clients, rate, timeout_millis, attempts, backoff_millis = map(int, sys.argv[3:8]
 
 def connect():
     timeout = {"socket_timeout": timeout_millis / 1000}
+    if topology == "STANDALONE" and redis.VERSION[0] >= 8:
+        return redis.Redis("127.0.0.2", 7000, **timeout)
     if topology == "STANDALONE":
         return redis.Redis.from_url("redis://127.0.0.2:7000", **timeout)
     if topology == "CLUSTER":
@@ -30,7 +32,7 @@ def request(client, due, key):
         except (redis.RedisError, redis.exceptions.RedisClusterException):
             time.sleep(backoff_millis / 1000)
         else:
-            os.write(1, f"ok {due} {key}\n".encode())
+            os.write(1, f"ok {due} {key} {int((time.monotonic() - start) * 1000)}\n".encode())
             return
 
 

@@ -55,8 +55,9 @@ final class Cron {
     }
 
     void tick() {
-        reconnect();
+        // A link that this tick opens may yet be refused, and so shows nothing.
         resendMeets();
+        reconnect();
         if (++tickCount % TICKS_PER_RANDOM_PING == 0) pingRandomNode();
         checkDueNodes();
         startReplication();

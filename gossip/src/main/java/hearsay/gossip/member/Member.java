@@ -125,6 +125,7 @@ public final class Member {
                         ? new ClusterLogEvent.IdentityCreated(self.id())
                         : new ClusterLogEvent.IdentityLoaded(self.id()));
         if (conf == null) state.out.saveSync();
+        else if (state.has(Difference.START_SAVES_NODES_CONF)) state.out.saveNow();
     }
 
     private void applyAnnounceSettings() {

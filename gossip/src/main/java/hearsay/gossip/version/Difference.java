@@ -139,6 +139,11 @@ public enum Difference {
     SHARDS_SKIPS_FAILED_MASTER("8.0, 7.2.11, 7.4.7", "8.0",
             "CLUSTER SHARDS lists a shard's slots while its former master is down."),
 
+    // ---- Persistence. ----
+
+    AOF_REPLAY_IGNORES_ACL("8.6", "9.2",
+            "A transaction in the AOF is replayed even if the default user may not run its commands."),
+
     // ---- Improvements that no real server has; see IMPROVEMENTS. ----
 
     SETSLOT_REACHES_REPLICAS("-", "-",
@@ -165,6 +170,8 @@ public enum Difference {
             "A cluster has `cluster-databases` databases, and allows SELECT and MOVE."),
     ZONES_ARE_GOSSIPED("-", "9.1",
             "Heartbeats carry `availability-zone`, and CLUSTER SHARDS and SLOTS report it."),
+    START_SAVES_NODES_CONF("-", "8.0",
+            "Every start rewrites nodes.conf without an fsync, so a node does not start on a full disk."),
     SHUTDOWN_SAVES_NODES_CONF("-", "8.0",
             "A graceful shutdown saves nodes.conf."),
     SHUTDOWN_CAN_FAIL_OVER("-", "9.0",
@@ -416,7 +423,8 @@ public enum Difference {
                             SHARED_EPOCH_IS_BUMPED,
                             LATE_VOTES_ARE_IGNORED,
                             SENDER_IS_VERIFIED,
-                            SHARDS_SKIPS_FAILED_MASTER));
+                            SHARDS_SKIPS_FAILED_MASTER,
+                            AOF_REPLAY_IGNORES_ACL));
 
     private final String redisReleases;
     private final String valkeyReleases;

@@ -1,9 +1,16 @@
 package hearsay.gossip.version;
 
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /// One release of Redis or Valkey, such as Valkey 9.0.3.
 public record Release(boolean isValkey, int major, int minor, int patch) {
 
     private static final String NONE = "-";
+    private static final Pattern NAME =
+            Pattern.compile("(Redis|Valkey) (\\d{1,5}\\.\\d{1,5})(\\.\\d{1,5})?");
 
     /// @param number three numbers, such as `7.2.11`
     public static Release redis(String number) {
@@ -13,6 +20,16 @@ public record Release(boolean isValkey, int major, int minor, int patch) {
     /// @param number three numbers, such as `9.0.3`
     public static Release valkey(String number) {
         return parse(true, number);
+    }
+
+    /// Reads a name such as `Redis 8.8.0` or `Valkey 9.2`.
+    public static Optional<Release> find(String name) {
+        Matcher words = NAME.matcher(name);
+        if (!words.lookingAt()) return Optional.empty();
+        return Optional.of(
+                parse(
+                        words.group(1).equals("Valkey"),
+                        words.group(2) + Objects.requireNonNullElse(words.group(3), ".0")));
     }
 
     private static Release parse(boolean isValkey, String number) {

@@ -182,6 +182,7 @@ public final class NodeActor {
     private boolean isServerIdleChecked;
     private int idleTicks;
     private boolean isTerminated;
+    private boolean hasAborted;
     private boolean hasLoggedRole;
 
     /// @param clusterDeps null if cluster mode is disabled
@@ -227,7 +228,7 @@ public final class NodeActor {
         membership = clusterDeps == null ? null : joinCluster(context, clusterDeps);
         owner.onCreated(components);
         if (membership != null) membership.onLoadingStarted();
-        components.storage().begin(this::onLoaded, this::abort);
+        if (!hasAborted) components.storage().begin(this::onLoaded, this::abort);
     }
 
     /// Called when the dataset has been loaded from disk.
@@ -453,6 +454,7 @@ public final class NodeActor {
     }
 
     private void abort(String reason) {
+        hasAborted = true;
         server.log().warning(reason);
         exit(true);
     }

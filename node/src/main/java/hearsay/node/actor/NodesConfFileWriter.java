@@ -26,4 +26,9 @@ record NodesConfFileWriter(
         file.replaceUnsynced(nodesConf.getBytes(UTF_8));
         return true;
     }
+
+    @Override
+    public void writeAtExit(String nodesConf) throws IOException {
+        file.replace(nodesConf.getBytes(UTF_8));
+    }
 }

@@ -293,8 +293,7 @@ public final class Membership {
         return effects.isSaving();
     }
 
-    /// Writes nodes.conf for the last time, unless a save is under way. Unlike Valkey, this does
-    /// not sync: every vote and epoch is on the disk already.
+    /// Writes nodes.conf for the last time, unless a save is under way.
     ///
     /// The file lists the PINGs that were unanswered when it was written. A restarted node counts
     /// them as sent at its start, and so suspects their recipients after a slow load. An earlier
@@ -303,7 +302,7 @@ public final class Membership {
         if (isSaving()) return;
         log.notice("Saving the cluster configuration file before exiting.");
         try {
-            confWriter.tryWrite(member.conf().text());
+            confWriter.writeAtExit(member.conf().text());
         } catch (IOException error) {
             log.warning("Could not save the cluster configuration file: " + error.getMessage());
         }

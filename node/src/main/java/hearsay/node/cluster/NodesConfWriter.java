@@ -21,4 +21,9 @@ public interface NodesConfWriter {
     default boolean tryWrite(String nodesConf) throws IOException {
         return false;
     }
+
+    /// Writes and syncs the text before it returns, for a process that is about to exit.
+    default void writeAtExit(String nodesConf) throws IOException {
+        var unused = tryWrite(nodesConf);
+    }
 }

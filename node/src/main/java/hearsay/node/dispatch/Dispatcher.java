@@ -43,6 +43,7 @@ public final class Dispatcher implements RequestRunner {
     private final CommandTable table;
     private final Admission admission;
     private final MigrationGate migrationGate;
+    private boolean hasReplayedForbiddenCommand;
     private final ScriptCommandGateway scriptedCalls;
     private final VersionHints hints;
     private final CommandStatistics commandStats;
@@ -308,6 +309,7 @@ public final class Dispatcher implements RequestRunner {
     private boolean executeQueued(Session session, Arguments request) {
         var command = table.lookup(request);
         if (command == null) throw new IllegalStateException("queued without a command");
+        if (session.kind() == Session.Kind.AOF && isDroppedFromAof(command, request)) return false;
         var error = admission.checkQueued(session, command, request);
         if (error != null) {
             reportRejection(session);
@@ -317,6 +319,20 @@ public final class Dispatcher implements RequestRunner {
         call(session, command, request);
         if (session.tracking() != null) trackReadKeys(session, command, request);
         return true;
+    }
+
+    /// Redis replays the AOF as the default user, whose permissions EXEC checks (redis#14541).
+    private boolean isDroppedFromAof(Command command, Arguments request) {
+        if (!server.environment().machine().isSimulated()
+                || Permissions.check(server.authenticator().users().defaultUser(), command, request)
+                        == null) return false;
+        hasReplayedForbiddenCommand = true;
+        return !server.settings().server().version().has(Difference.AOF_REPLAY_IGNORES_ACL);
+    }
+
+    /// Returns whether the AOF had a transaction that the default user may not run.
+    public boolean hasReplayedForbiddenCommand() {
+        return hasReplayedForbiddenCommand;
     }
 
     /// Tracks the keys that a command read, for client-side caching. For a script, these are the

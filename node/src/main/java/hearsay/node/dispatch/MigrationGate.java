@@ -11,10 +11,11 @@ import hearsay.node.server.Session;
 /// Delays requests that touch keys being moved by MIGRATE. Until the target replies, it is
 /// undecided which node has such a key.
 ///
-/// Redis blocks entirely during MIGRATE, so no client can observe this state. Hearsay keeps serving
-/// other requests and delays only those that could observe it. EXEC waits for the keys of all
-/// queued commands. Commands that change all keys wait until no key is in flight. Commands that
-/// only enumerate keys (KEYS, SCAN, DBSIZE) may run.
+/// Redis blocks entirely during MIGRATE, so no client can observe this state. Nor can one in a
+/// simulation, which blocks too. A real node keeps serving other requests and delays only those
+/// that could observe it. EXEC waits for the keys of all queued commands. Commands that change all
+/// keys wait until no key is in flight. Commands that only enumerate keys (KEYS, SCAN, DBSIZE) may
+/// run.
 public final class MigrationGate {
 
     private static final long ACCESSES_ALL_KEYS = Flag.ACCESSES_ALL_KEYS.bit();

@@ -12,6 +12,7 @@ import hearsay.node.server.Session;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// Manages running MIGRATE commands and applies their local effects once the target has replied.
@@ -67,6 +68,7 @@ public final class Migrations implements Component {
         }
         server.conditions().set(Condition.KEYS_IN_FLIGHT, true);
         boolean wasMaster = isMaster();
+        var done = new CompletableFuture<Boolean>();
         var migration =
                 new KeyMigration(
                         links,
@@ -86,9 +88,14 @@ public final class Migrations implements Component {
                             if (!session.isClosed())
                                 sendReply(session, demoted ? DEMOTED_ERROR : error);
                             server.currentRequest().end();
+                            done.complete(true);
                         });
         running.add(migration);
         migration.begin();
+        if (!done.isDone())
+            server.environment()
+                    .machine()
+                    .awaitMigration(done, () -> runAsTurn(() -> tick(server.clock().nowMillis())));
     }
 
     /// Returns whether no migration is running, so that there are no timeouts to check.

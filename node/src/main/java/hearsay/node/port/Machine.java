@@ -1,5 +1,6 @@
 package hearsay.node.port;
 
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -88,6 +89,18 @@ public interface Machine {
     /// Pauses the node for the given time, making its clients and peers wait. In a real process the
     /// thread sleeps; a simulation holds back the node's input and output.
     void stall(long micros);
+
+    /// Reports that the node waits for the target of a MIGRATE, during which Redis does nothing
+    /// else. A simulation stops everything but the migration links. A real process goes on serving.
+    ///
+    /// @param checkTimeout replaces the ticks that a stopped node does not get
+    default void awaitMigration(CompletionStage<?> done, Runnable checkTimeout) {}
+
+    /// A simulated node drops and refuses the stored data that its version would. A real process
+    /// must open all that an earlier release of Hearsay has opened.
+    default boolean isSimulated() {
+        return false;
+    }
 
     /// Returns the data that a simulation declares this process to hold.
     default DeclaredData declaredData() {

@@ -5,6 +5,7 @@ import hearsay.node.resp.Arguments;
 import hearsay.node.resp.ProtocolException;
 import hearsay.node.server.RequestRunner;
 import hearsay.node.server.Session;
+import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
 /// Replays the commands of an AOF. They pass none of the checks for clients.
@@ -72,6 +73,31 @@ final class CommandReplay {
     /// Returns whether the file ended on a command boundary and outside a transaction.
     boolean isComplete() {
         return session.requests().pendingBytes() == 0 && session.transaction() == null;
+    }
+
+    /// Refuses an incomplete command that is not the beginning of one, such as the zeros that a
+    /// power cut may leave. Redis looks at the first byte of each line, even if that has no end.
+    ///
+    /// @throws LoadException if it is malformed
+    void requireWellFormedTail() {
+        var tail = new String(session.requests().takePending(), StandardCharsets.ISO_8859_1);
+        char expected = '*';
+        for (long at = 0; at < tail.length() && !tail.startsWith("#"); expected = '$') {
+            if (tail.charAt((int) at) != expected)
+                throw new LoadException(
+                        "Bad file format reading the append only file: expected '"
+                                + expected
+                                + "'");
+            int end = tail.indexOf("\r\n", (int) at);
+            if (end < 0) return;
+            String length = tail.substring((int) at + 1, end);
+            at =
+                    end
+                            + 2
+                            + (expected == '$' && length.matches("\\d{1,10}")
+                                    ? Long.parseLong(length) + 2
+                                    : 0);
+        }
     }
 
     /// Returns the length of the file prefix that consists of complete commands and transactions.

@@ -333,7 +333,10 @@ final class IncrementalLoad {
         if (file != null) file.close();
         file = null;
         chunkReader = null;
-        if (isAppendOnly && !commands.isComplete()) truncateIncompleteTail();
+        if (isAppendOnly && !commands.isComplete()) {
+            if (server.environment().machine().isSimulated()) commands.requireWellFormedTail();
+            truncateIncompleteTail();
+        }
         var read = source;
         if (read == null || read.kind() == Kind.SNAPSHOT) return;
         var kind = read.kind() == Kind.BASE ? "base file " : "incr file ";

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Whatever redis-server keeps over a restart or a sync with a drawn configuration, our node must
-/// keep too.
+/// Our node must keep just what redis-server keeps over a restart or a sync with a drawn
+/// configuration.
 ///
 /// `-Dhearsay.configurations=1-300` runs other seeds.
 @Timeout(300)
@@ -37,7 +37,7 @@ class DrawnConfigurationsIT {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void a_node_keeps_all_data_that_redis_keeps(long seed) throws Exception {
+    void a_node_keeps_the_same_data_as_redis(long seed) throws Exception {
         RealRedis.programOrSkip();
         TestCertificates.create(directory);
         int port = FreePorts.reserveRangeWithBuses(DataTransfer.PORT_COUNT);
@@ -49,7 +49,7 @@ class DrawnConfigurationsIT {
                         .run(RestartableServer::hearsay, port, directory.resolve("ours"));
         for (int i = 0; i < DataTransfer.PORT_COUNT; i++) FreePorts.releaseWithBuses(port + i);
         assertThat(inRedis).as("Redis with %s", DrawnConfiguration.of(seed)).isNotEmpty();
-        assertThat(inNode).as("%s", DrawnConfiguration.of(seed)).containsAll(inRedis);
+        assertThat(inNode).as("%s", DrawnConfiguration.of(seed)).isEqualTo(inRedis);
     }
 
     @Test

@@ -88,13 +88,21 @@ public record ReportedVersion(String server, ServerVersion nearest) {
     }
 
     public ConfigReader configReader() {
-        return ConfigReader.of(nearest, isSimulatedLine());
+        return ConfigReader.of(nearest, isSimulatedLine()).forRelease(release());
+    }
+
+    public Release release() {
+        return Release.find(server).orElseThrow();
+    }
+
+    /// Returns whether the simulated version is the reported release, and no stand-in for it.
+    public boolean isSimulated() {
+        return release().equals(nearest.release());
     }
 
     /// Returns `valkey-8.1.7, the nearest to Valkey 8.1.3`, or only the name if it is that release.
     public String describe() {
-        boolean isSame = server.equals(nearest.productName() + " " + nearest.number());
-        return isSame ? nearest.id() : nearest.id() + ", the nearest to " + server;
+        return isSimulated() ? nearest.id() : nearest.id() + ", the nearest to " + server;
     }
 
     /// Returns the version of the model that imitates a real release.

@@ -53,7 +53,7 @@ public enum ServerEvent {
     OTHER;
 
     private static final Pattern CONNECTING =
-            Pattern.compile("Connecting to MASTER (.+):(\\d{1,5})");
+            Pattern.compile("Connecting to (?:MASTER|PRIMARY) (.+):(\\d{1,5})");
     private static final Pattern REPLICA =
             Pattern.compile("[Rr]eplica (?:\\([^)]*\\):? )?[^ =]+:(\\d{1,5})\\b");
     private static final String REPLAY_ERROR = "sending an error to its AOF-loading-client: ";
@@ -67,6 +67,8 @@ public enum ServerEvent {
                     Map.entry("Background AOF rewrite finished successfully", SAVE_FINISHED),
                     // The new base file is written, but not yet listed in the manifest.
                     Map.entry("Background AOF rewrite terminated with success", OTHER),
+                    // A server ends its child with SIGUSR1 when it no longer needs the file.
+                    Map.entry("Background saving terminated by signal 10", OTHER),
                     Map.entry("Background", SAVE_FAILED),
                     Map.entry("Saving the final RDB snapshot", FINAL_SAVE_STARTED),
                     Map.entry("Error writing to the AOF file", AOF_FAILED),

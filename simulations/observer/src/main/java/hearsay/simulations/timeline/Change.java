@@ -40,6 +40,7 @@ public record Change(
 
     /// Returns the text with the name of the peer.
     public String describe() {
-        return peer.isEmpty() ? text : text.replace(PEER, peer);
+        // A log may begin after the line that names a replica's master.
+        return text.replace(PEER, peer.isEmpty() ? "its master" : peer);
     }
 }

@@ -405,7 +405,9 @@ final class StateReader {
 
     /// The warning that a replica logs most often says why its link is down.
     private void countLinkError(EventLogEntry entry) {
-        if (entry.level() != Log.Level.WARNING || !states.isIn(subject, State.LINK_DOWN)) return;
+        if (entry.level() != Log.Level.WARNING
+                || !states.isIn(subject, State.LINK_DOWN)
+                || entry.text().endsWith("bye bye...")) return;
         var counts = linkErrors.computeIfAbsent(subject, unused -> new HashMap<>());
         int count = counts.merge(entry.text(), 1, Integer::sum);
         if (counts.values().stream().allMatch(other -> other <= count))

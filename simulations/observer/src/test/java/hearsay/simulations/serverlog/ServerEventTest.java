@@ -16,6 +16,7 @@ class ServerEventTest {
                     FULL_SYNC_STARTED  | ''   | Dual channel replication: PSYNC is not possible, initialize RDB channel.
                     FULL_SYNC_LOADED   | ''   | MASTER <-> REPLICA sync: Finished with success
                     FULL_SYNC_LOADED   | ''   | PRIMARY <-> REPLICA sync: Finished with success
+                    OTHER              | ''   | Background saving terminated by signal 10
                     MASTER_LINK_LOST   | ''   | Connection with primary lost.
                     SYNC_REQUESTED     | 7001 | Replica [::1]:7001 asks for synchronization
                     REPLICA_LINK_LOST  | 7001 | Connection with replica redis-1.redis:7001 lost.
@@ -28,5 +29,15 @@ class ServerEventTest {
             ServerEvent event, String replica, String message) {
         assertThat(ServerEvent.parse(message)).isEqualTo(event);
         assertThat(ServerEvent.replicaOf(message).orElse("")).isEqualTo(replica);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MASTER", "PRIMARY"})
+    void both_products_name_the_master_of_a_replica(String word) {
+        assertThat(
+                        ServerEvent.masterOf("Connecting to " + word + " 10.0.0.1:7000")
+                                .orElseThrow()
+                                .port())
+                .isEqualTo(7000);
     }
 }

@@ -79,6 +79,42 @@ class ReviewCommandIT {
                 .anyMatch(sentence -> sentence.startsWith("7004 replaced 7001"));
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    redis_version:8.8.3  | cluster-bus-port-protected-mode no  | 0 | the nearest to Redis 8.8.3
+                    redis_version:8.8.3  | cluster-bus-port-protected-mode yes | 4 | only with tls-cluster
+                    redis_version:8.8.2  | cluster-bus-port-protected-mode no  | 4 | unknown
+                    valkey_version:9.2.0 | forkless-policy prefer-forkless     | 0 | the nearest to Valkey 9.2.0
+                    redis_version:7.2.11 | user default on nopass +@all        | 4 | drops all transactions
+                    redis_version:7.2.11 | user default on nopass ~* +@all     | 0 | Verdict: safe
+                    redis_version:8.8.0  | user default on nopass +@all        | 0 | Verdict: safe
+                    """)
+    void release_decides_which_directives_are_known_and_safe(
+            String version, String line, int exitCode, String text) throws IOException {
+        String input =
+                readSample(HEALTHY)
+                        + "\n# Server\n%s\n\nport 7000\ncluster-enabled yes\nappendonly yes\n%s\n";
+
+        CommandResult result = review(input.formatted(version, line));
+
+        assertThat(result.out()).contains(text);
+        assertThat(result.exitCode()).as(result.out()).isEqualTo(exitCode);
+    }
+
+    @Test
+    void replica_of_one_group_must_not_be_the_master_of_another() throws IOException {
+        String groups =
+                THREE_MACHINES
+                        + "sentinel monitor cart 10.0.0.2 %s 1\nsentinel known-sentinel cart 10.0.0.2 26379 1\n";
+
+        assertThat(review(groups.formatted(6379)).out())
+                .contains("10.0.0.2:6379 is a replica of shop and the master of cart");
+        assertThat(review(groups.formatted(6380)).out()).doesNotContain("and the master of");
+    }
+
     @Test
     void reports_fatal_zone_layouts_with_remedies() throws IOException {
         String places =

@@ -2,10 +2,14 @@ package hearsay.simulations.search;
 
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.scenario.Scenario;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
 
 /// Short scenarios from the search's generator, for comparing two runtimes.
 public final class DrawnScenarios {
@@ -18,15 +22,83 @@ public final class DrawnScenarios {
                     StepKind.FORCED_FAILOVER,
                     StepKind.TAKEOVER);
 
+    private static final List<String> FILE_SYSTEMS = List.of("ext4", "xfs", "worst");
+
+    private static final List<Map<String, String>> PERSISTENCE =
+            List.of(
+                    Map.of(),
+                    Map.of("save", "1 1"),
+                    Map.of("appendonly", "yes"),
+                    Map.of("appendonly", "yes", "appendfsync", "always"));
+
+    private static final List<Map<String, String>> LOGINS =
+            List.of(
+                    Map.of(),
+                    Map.of(),
+                    Map.of("requirepass", "secret", "masterauth", "secret"),
+                    Map.of("world.redis-conf.user", "default off"));
+
+    private static final List<String> DISK_FAULTS =
+            List.of(
+                    "full-disk = %s, for = 3s",
+                    "failed-sync = %s",
+                    "slow-disk = %s, sync = 300ms, for = 3s",
+                    "unreadable-file = %s, file = dump.rdb, for = 3s",
+                    "lose-file = %s, file = dump.rdb");
+
     private DrawnScenarios() {}
 
     /// @param isForPlainProcesses true for only those faults that need no simulated network or disk
     public static Scenario draw(long seed, boolean isForPlainProcesses) {
-        Scenario scenario =
+        Trial trial =
                 new TrialGenerator(new SplittableRandom(seed))
                         .drawShort(kind ->
-                                !isForPlainProcesses || BY_SIGNALS_AND_COMMANDS.contains(kind))
-                        .toScenario("drawn-" + seed, "20s");
+                                !isForPlainProcesses || BY_SIGNALS_AND_COMMANDS.contains(kind));
+        return toScenario(seed, trial, Trial.Additions.NONE);
+    }
+
+    /// Also draws logins, persistence, a file system, a fault of a disk and a migration.
+    public static Scenario drawWide(long seed) {
+        var random = new SplittableRandom(seed);
+        Trial trial = new TrialGenerator(random).drawShort(kind -> true);
+        Map<String, String> settings = new TreeMap<>(pick(PERSISTENCE, random));
+        settings.putAll(pick(LOGINS, random));
+        settings.put("world.disk.file-system", pick(FILE_SYSTEMS, random));
+        Setting setting = trial.setting();
+        int at = trial.steps().getFirst().atMillis();
+        List<String> faults = new ArrayList<>();
+        if (random.nextBoolean()) {
+            int node = setting.busyNode(/* isReplica= */ random.nextInt(3) == 0);
+            faults.add(
+                    "{ at = %sms, %s }".formatted(at, pick(DISK_FAULTS, random).formatted(node)));
+            faults.add(
+                    "{ at = %sms, %s = %s, for = 200ms }"
+                            .formatted(
+                                    at + 1200,
+                                    pick(List.of("crash", "stop", "power-cut"), random),
+                                    node));
+        } else if (setting.masters() > 1 && random.nextBoolean()) {
+            int target = Setting.FIRST_PORT + setting.masters() - 1;
+            faults.add(
+                    "{ at = %sms, reshard = %s, slots = %s }"
+                            .formatted(at, target, Setting.BUSY_SLOTS));
+            faults.add(
+                    "{ at = %sms, %s = %s, for = %sms }"
+                            .formatted(
+                                    at + random.nextInt(12),
+                                    pick(List.of("pause", "crash"), random),
+                                    target,
+                                    2 * setting.timeoutMillis()));
+        }
+        return toScenario(seed, trial, new Trial.Additions(settings, faults));
+    }
+
+    private static <T> T pick(List<T> choices, RandomGenerator random) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    private static Scenario toScenario(long seed, Trial trial, Trial.Additions additions) {
+        Scenario scenario = trial.toScenario("drawn-" + seed, "20s", additions);
         var invariants = new LinkedHashSet<>(scenario.invariants());
         // The lists of members may need 60 s to agree.
         invariants.remove(Invariants.MEMBERS_AGREE.name());

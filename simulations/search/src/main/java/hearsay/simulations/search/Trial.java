@@ -4,9 +4,11 @@ import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A run of a search: a world, what happens to it, and the seed of everything else.
 record Trial(Setting setting, List<Step> steps, long seed) {
@@ -62,10 +64,15 @@ record Trial(Setting setting, List<Step> steps, long seed) {
 
     /// Returns the scenario, with the invariants that the documentation promises for it.
     Scenario toScenario() {
-        return toScenario("trial", SETTLE_TIME);
+        return toScenario("trial", SETTLE_TIME, Additions.NONE);
     }
 
-    Scenario toScenario(String name, String settleTime) {
+    /// Further parts of a trial's scenario, as `--set` and a scenario's file take them.
+    record Additions(Map<String, String> settings, List<String> faults) {
+        static final Additions NONE = new Additions(Map.of(), List.of());
+    }
+
+    Scenario toScenario(String name, String settleTime, Additions additions) {
         int endMillis =
                 steps.stream()
                         .mapToInt(step ->
@@ -90,10 +97,14 @@ record Trial(Setting setting, List<Step> steps, long seed) {
                                 setting.toScenarioText(),
                                 endMillis + 2 * setting.timeoutMillis(),
                                 settleTime,
-                                steps.stream()
-                                        .flatMap(step -> step.toFaults(setting).stream())
+                                Stream.concat(
+                                                steps.stream()
+                                                        .flatMap(step ->
+                                                                step.toFaults(setting).stream()),
+                                                additions.faults.stream())
                                         .collect(Collectors.joining("\n")));
-        Scenario scenario = ScenarioFile.read(text, name + ".conf", new TreeMap<>());
+        Scenario scenario =
+                ScenarioFile.read(text, name + ".conf", new TreeMap<>(additions.settings));
         var promised = new ArrayList<>(ALWAYS);
         long moveCount = steps.stream().filter(step -> step.kind().movesSlots()).count();
         long openCount = steps.stream().filter(step -> step.kind() == StepKind.OPEN_SLOT).count();

@@ -123,12 +123,17 @@ final class ScenarioDoubts {
     private void addLibraries() {
         scenario.workloads().stream()
                 .flatMap(workload -> workload.connection().library().stream())
-                .map(library -> library.kind().title())
+                .map(library ->
+                        library.kind().title()
+                                + (library.attempts() > 1
+                                        ? ", with %s attempts of its own"
+                                                .formatted(library.attempts())
+                                        : ""))
                 .distinct()
                 .map(title ->
                         Kind.CLIENT_LIBRARY.about(
                                 title,
-                                "Clients that retry handle their connections as %s does. Another library may not recover where this one does."
+                                "Clients that retry handle their connections like %s. Another library may not recover where this one does."
                                         .formatted(title)))
                 .forEach(doubts::add);
     }

@@ -82,6 +82,10 @@ final class Suggestions {
         if (workloads.stream()
                 .flatMap(each -> each.retry().stream())
                 .anyMatch(retry -> retry.attempts() > 1)) add("workloads.retry.attempts=1");
+        if (workloads.stream()
+                .flatMap(each -> each.connection().library().stream())
+                .anyMatch(library -> library.attempts() > 1))
+            add("workloads.connection.attempts=1");
         if (workloads.stream().anyMatch(each -> !each.connection().isShared()))
             add("workloads.connection.mode=shared");
         if (workloads.stream()

@@ -192,6 +192,7 @@ public record Verdict(
         }
         for (ImpliedLimit implied : ImpliedLimit.values())
             implied.check(criteria, rows).ifPresent(results::add);
+        StandInLimit.check(scenario).ifPresent(results::add);
         return results;
     }
 

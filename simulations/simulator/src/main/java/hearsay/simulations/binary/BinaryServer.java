@@ -28,6 +28,10 @@ import org.jspecify.annotations.Nullable;
 /// network, disk and event log.
 public final class BinaryServer {
 
+    /// A replica panics by design unless `replica-ignore-disk-write-errors` is set, so this is no
+    /// bug.
+    private static final String DISK_PANIC = "Replica was unable to write command to disk";
+
     /// Above Linux's highest process ID, so that a crashing server, which signals the threads of
     /// its own ID with a raw system call, cannot hit a real process.
     private static final int FIRST_PID = 5_000_000;
@@ -400,7 +404,11 @@ public final class BinaryServer {
             throw failure("tried to open a real network socket, which was prevented.");
         if (status == SIGNALLED + SIGKILL)
             throw failure("was killed from outside. The machine may be out of memory.");
-        if (log.hasCrashed() || (status > SIGNALLED && status != SIGNALLED + SIGTERM)) {
+        if (log.crashCause().contains(DISK_PANIC)) {
+            host.onExit(
+                    WorldEvent.of(
+                            WorldEvent.FATAL_ERROR, "the process gave up: " + log.crashCause()));
+        } else if (log.hasCrashed() || (status > SIGNALLED && status != SIGNALLED + SIGTERM)) {
             String cause = log.crashCause().isEmpty() ? "exit status " + status : log.crashCause();
             host.onExit(
                     WorldEvent.of(WorldEvent.FATAL_ERROR, "the process crashed: " + cause)

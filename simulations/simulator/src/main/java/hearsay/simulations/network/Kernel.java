@@ -43,6 +43,10 @@ final class Kernel {
     private final List<Socket> sockets = new ArrayList<>();
     private final ArrayDeque<PendingEvent> pendingEvents = new ArrayDeque<>();
     private final ArrayDeque<Runnable> deferredActions = new ArrayDeque<>();
+
+    /// The sockets of the same process that go on while these are paused; null until it needs one.
+    private @Nullable Kernel blockingSockets;
+
     private boolean attached = true;
     private boolean paused;
     private boolean catchingUp;
@@ -78,6 +82,15 @@ final class Kernel {
 
     DeliveryTracker deliveries() {
         return deliveries;
+    }
+
+    /// Returns the state of the outgoing sockets on which the process makes blocking calls.
+    Kernel blockingSockets() {
+        if (blockingSockets == null) {
+            blockingSockets = new Kernel(machine, eventQueue, deliveries, kernelLookup);
+            blockingSockets.attached = attached;
+        }
+        return blockingSockets;
     }
 
     // Process lifecycle.
@@ -183,6 +196,12 @@ final class Kernel {
         deliveries.recordExit();
         for (var socket : sockets) socket.onInterrupted();
         machine.onDetached(abruptly);
+        closeAll(abruptly);
+        if (blockingSockets != null) blockingSockets.closeAll(abruptly);
+    }
+
+    private void closeAll(boolean abruptly) {
+        attached = false;
         pendingEvents.clear();
         deferredActions.clear();
         acceptors.clear();
@@ -243,7 +262,9 @@ final class Kernel {
     }
 
     List<Socket> sockets() {
-        return List.copyOf(sockets);
+        List<Socket> all = new ArrayList<>(sockets);
+        if (blockingSockets != null) all.addAll(blockingSockets.sockets);
+        return all;
     }
 
     void add(Socket socket) {

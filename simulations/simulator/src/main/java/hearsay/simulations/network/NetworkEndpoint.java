@@ -57,6 +57,11 @@ public final class NetworkEndpoint {
         };
     }
 
+    /// Returns the interface for this process's blocking calls, which is paused separately.
+    public NetworkEndpoint forBlockingCalls() {
+        return new NetworkEndpoint(kernel.blockingSockets(), nat, paths, fastPeers);
+    }
+
     /// Accepts streams on a port, calling the listener's `opened` for each.
     ///
     /// @throws IllegalStateException if the port is already in use

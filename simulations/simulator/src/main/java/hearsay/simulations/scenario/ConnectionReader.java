@@ -37,7 +37,7 @@ final class ConnectionReader {
         Optional<LibraryOptions> library =
                 runsCode
                         ? Optional.empty()
-                        : LibraryReader.read(section, mode, workload.has("retry"));
+                        : LibraryReader.read(section, mode, workload.has("retry"), world);
         section.close();
         if (resend && runsCode)
             section.errors()

@@ -6,6 +6,7 @@ import hearsay.simulations.workload.ConnectionOptions;
 import hearsay.simulations.workload.ConnectionOptions.Mode;
 import hearsay.simulations.workload.Library;
 import hearsay.simulations.workload.LibraryOptions;
+import hearsay.simulations.world.WorldPlan;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,11 +16,12 @@ import java.util.Optional;
 ///
 /// ```
 /// connection { library = lettuce, offline-queue = yes, refresh = off, adaptive-refresh = yes }
-/// connection { library = jedis, pool-size = 8, refresh = off }
+/// connection { library = jedis, attempts = 5, pool-size = 8, refresh = off }
 /// ```
 final class LibraryReader {
 
     private static final String LIBRARY = "library";
+    private static final String ATTEMPTS = "attempts";
     private static final String POOL_SIZE = "pool-size";
     private static final String OFFLINE_QUEUE = "offline-queue";
     private static final String REFRESH = "refresh";
@@ -42,11 +44,20 @@ final class LibraryReader {
         return section.text(LIBRARY, "").equals(OWN_CLIENT);
     }
 
-    static Optional<LibraryOptions> read(ScenarioSection section, Mode mode, boolean retries) {
+    static Optional<LibraryOptions> read(
+            ScenarioSection section, Mode mode, boolean retries, WorldPlan world) {
         if (isOwn(section)) return Optional.empty();
         var library =
                 section.enumValue(
                         LIBRARY, mode == Mode.POOLED ? Library.REDIS_PY : Library.LETTUCE);
+        boolean hasSentinels = !world.sentinelPlan().isNone();
+        // A pool that names no library leaves all retries to the application.
+        int attempts =
+                section.integer(
+                        ATTEMPTS,
+                        section.has(LIBRARY)
+                                ? library.defaultAttempts(world.isCluster(), hasSentinels)
+                                : 1);
         int poolSize =
                 section.text(POOL_SIZE, "").equals(NO_LIMIT)
                         ? LibraryOptions.UNBOUNDED_POOL
@@ -56,7 +67,8 @@ final class LibraryReader {
                 section.read(REFRESH, Optional.empty(), ConnectionReader::parseTimeout);
         boolean adaptive = section.flag(ADAPTIVE, true);
         if (!retries) {
-            for (String key : List.of(LIBRARY, POOL_SIZE, OFFLINE_QUEUE, REFRESH, ADAPTIVE))
+            for (String key :
+                    List.of(LIBRARY, ATTEMPTS, POOL_SIZE, OFFLINE_QUEUE, REFRESH, ADAPTIVE))
                 refuse(section, key, "retry; for a single attempt, add retry.attempts = 1");
             return Optional.empty();
         }
@@ -67,7 +79,8 @@ final class LibraryReader {
                     "mode = %s for %s; remove mode"
                             .formatted(ScenarioSection.keyword(library.mode()), library.title()));
         if (mode != Mode.POOLED)
-            refuse(section, POOL_SIZE, "a pool; expected library = jedis or redis-py");
+            for (String key : List.of(ATTEMPTS, POOL_SIZE))
+                refuse(section, key, "a pool; expected library = jedis or redis-py");
         if (mode != Mode.SHARED)
             refuse(
                     section,
@@ -76,8 +89,8 @@ final class LibraryReader {
         if (mode != Mode.SHARED || library != Library.LETTUCE)
             refuse(section, ADAPTIVE, "library = lettuce; the others always refresh after errors");
         if (mode == Mode.PER_REQUEST) return Optional.empty();
-        return section.build(
-                () -> new LibraryOptions(library, poolSize, offlineQueue, refresh, adaptive));
+        return section.build(() ->
+                new LibraryOptions(library, attempts, poolSize, offlineQueue, refresh, adaptive));
     }
 
     private static void refuse(ScenarioSection section, String key, String need) {
@@ -101,7 +114,8 @@ final class LibraryReader {
                 .formatted(
                         ScenarioSection.keyword(options.kind()),
                         options.kind().mode() == Mode.POOLED
-                                ? "pool-size = " + poolSize
+                                ? "attempts = %s, pool-size = %s"
+                                        .formatted(options.attempts(), poolSize)
                                 : "offline-queue = " + (options.offlineQueue() ? "yes" : "no"),
                         options.refresh().map(Quantities::of).orElse(ConnectionReader.NO_TIMEOUT),
                         options.adaptiveRefresh() ? "" : ", adaptive-refresh = no");

@@ -10,6 +10,7 @@ import com.typesafe.config.ConfigValueFactory;
 import hearsay.simulations.syntax.ScenarioErrors;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -19,14 +20,16 @@ import java.util.regex.Pattern;
 /// | format | saved by | the next format differs in |
 /// |---|---|---|
 /// | 0, unstated | 8fc7ff73a and earlier | `retry` imitates a library; see also [OldQuantifiers] |
-/// | 1 | 6cb25b603 | the world's age is drawn |
+/// | 1 | 6cb25b603 | the world's age is drawn, and a pooled library makes attempts of its own |
 record ScenarioFormat(int number) {
     static final String KEY = "format";
 
     /// The step from each format to the next, which states the defaults on which a file rested. Add
     /// one whenever a saved text changes its meaning.
     private static final List<UnaryOperator<Config>> UPGRADES =
-            List.of(ScenarioFormat::keepOwnClient, ScenarioFormat::keepYoungWorld);
+            List.of(
+                    ScenarioFormat::keepOwnClient,
+                    scenario -> keepSingleAttempts(keepYoungWorld(scenario)));
 
     static final int CURRENT = UPGRADES.size();
 
@@ -65,14 +68,29 @@ record ScenarioFormat(int number) {
     }
 
     private static Config keepOwnClient(Config scenario) {
+        return addToWorkloads(
+                scenario,
+                workload -> workload.hasPath("retry"),
+                "connection.library = " + LibraryReader.OWN_CLIENT);
+    }
+
+    private static Config keepSingleAttempts(Config scenario) {
+        return addToWorkloads(
+                scenario,
+                workload ->
+                        workload.root().get("connection") instanceof ConfigObject connection
+                                && connection.containsKey("pool-size"),
+                "connection.attempts = 1");
+    }
+
+    private static Config addToWorkloads(
+            Config scenario, Predicate<Config> condition, String setting) {
         if (!(scenario.root().get("workloads") instanceof ConfigList workloads)) return scenario;
-        var ownClient =
-                ConfigFactory.parseString("connection.library = " + LibraryReader.OWN_CLIENT);
         List<ConfigValue> upgraded = new ArrayList<>();
         for (ConfigValue value : workloads)
             upgraded.add(
-                    value instanceof ConfigObject workload && workload.containsKey("retry")
-                            ? workload.withFallback(ownClient)
+                    value instanceof ConfigObject workload && condition.test(workload.toConfig())
+                            ? workload.withFallback(ConfigFactory.parseString(setting))
                             : value);
         return scenario.withValue("workloads", ConfigValueFactory.fromIterable(upgraded));
     }

@@ -5,31 +5,54 @@ import java.util.random.RandomGenerator;
 
 /// A client library whose handling of connections a workload with `retry` imitates.
 ///
-/// Sources: Lettuce 6.8 with the topology refresh of 7.9, ioredis 6.2, Jedis 6.2 and redis-py 7.4.
+/// Sources: the releases below, and for Lettuce the topology refresh of 7.9.
 public enum Library {
-    LETTUCE("Lettuce", Mode.SHARED),
-    IOREDIS("ioredis", Mode.SHARED),
-    JEDIS("Jedis", Mode.POOLED),
-    REDIS_PY("redis-py", Mode.POOLED);
+    LETTUCE("Lettuce", "6.8", Mode.SHARED),
+    IOREDIS("ioredis", "6.2", Mode.SHARED),
+    JEDIS("Jedis", "6.2", Mode.POOLED),
+    REDIS_PY("redis-py", "7.4", Mode.POOLED),
+    REDIS_PY_8("redis-py", "8.1", Mode.POOLED);
 
     private final String title;
+    private final String release;
     private final Mode mode;
 
-    Library(String title, Mode mode) {
+    Library(String title, String release, Mode mode) {
         this.title = title;
+        this.release = release;
         this.mode = mode;
     }
 
+    /// Returns the name with the imitated release.
     public String title() {
-        return title;
+        return title + " " + release;
     }
 
     public Mode mode() {
         return mode;
     }
 
+    boolean isRedisPy() {
+        return this == REDIS_PY || this == REDIS_PY_8;
+    }
+
     public int defaultPoolSize() {
-        return this == JEDIS ? 8 : LibraryOptions.UNBOUNDED_POOL;
+        return switch (this) {
+            case JEDIS -> 8;
+            case REDIS_PY_8 -> 100;
+            case LETTUCE, IOREDIS, REDIS_PY -> LibraryOptions.UNBOUNDED_POOL;
+        };
+    }
+
+    /// Returns the attempts that the library makes for one call of the application. A single server
+    /// has those of `Redis.from_url` in redis-py 7.4, and those of `Redis(host)` in 8.1.
+    public int defaultAttempts(boolean isCluster, boolean hasSentinels) {
+        return switch (this) {
+            case JEDIS -> isCluster ? 5 : 1;
+            case REDIS_PY -> isCluster ? 4 : 1;
+            case REDIS_PY_8 -> hasSentinels ? 1 : 11;
+            case LETTUCE, IOREDIS -> 1;
+        };
     }
 
     /// Returns whether a command is still sent, resent and redirected after it has timed out.

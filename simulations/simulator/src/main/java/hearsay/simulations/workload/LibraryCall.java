@@ -11,7 +11,9 @@ import hearsay.gossip.routing.HashSlot;
 import hearsay.simulations.check.Attempts;
 import hearsay.simulations.check.RequestFailure;
 import hearsay.simulations.check.RequestFailure.Kind;
+import hearsay.simulations.workload.LibraryRetries.Pause;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +55,7 @@ final class LibraryCall implements Answer {
     private final MasterLookup masters;
     private final BiConsumer<Endpoint, LibraryCall> channels;
     private final Caller operation;
+    private final LibraryRetries retries;
     private byte[][][] commands;
     private byte @Nullable [][] scriptWithSource;
     private Loop.@Nullable Timer timer;
@@ -84,6 +87,7 @@ final class LibraryCall implements Answer {
         this.operation = operation;
         this.commands = commands;
         this.scriptWithSource = scriptWithSource;
+        retries = new LibraryRetries(context, masters.isCluster());
     }
 
     void begin() {
@@ -102,10 +106,25 @@ final class LibraryCall implements Answer {
     boolean canResendAfter(ConnectionFailure failure) {
         if (failure.kind() == ConnectionFailure.Kind.CLOSED && context.closesOnTimeout())
             return false;
+        return mayResend();
+    }
+
+    private boolean mayResend() {
         return isWanted()
                 && (!isUnanswered
                         || operation.isRead()
                         || context.workload().connection().resend());
+    }
+
+    /// Returns the pause before a pooled library's own next attempt; empty if it makes none.
+    Optional<Pause> pauseAfterFailedConnection() {
+        return mayResend() ? retries.afterFailedConnection() : Optional.empty();
+    }
+
+    void routeAfter(Pause pause) {
+        context.after(
+                pause.millis(),
+                pause.refreshes() ? () -> masters.refresh(this::route) : this::route);
     }
 
     void sendOn(Connection open, Sender from) {
@@ -168,20 +187,25 @@ final class LibraryCall implements Answer {
             case "MOVED", "ASK" -> redirect(from.endpoint(), error);
             case "CLUSTERDOWN", "TRYAGAIN" -> {
                 context.count(Trouble.valueOf(error.code()));
-                if (context.library() == Library.REDIS_PY) masters.onError();
+                if (context.library().isRedisPy()) masters.onError();
                 if (context.library() == Library.IOREDIS && masters.isCluster())
                     rerouteLater(RequestFailure.of(error));
-                else fail(RequestFailure.of(error));
+                else retryOrFail(error);
             }
             case "READONLY" -> {
-                if (context.library() == Library.REDIS_PY && masters.hasSentinels()) from.close();
+                if (context.library().isRedisPy() && masters.hasSentinels()) from.close();
                 fail(RequestFailure.of(error));
             }
-            case "LOADING", "MASTERDOWN" -> fail(RequestFailure.of(error));
+            case "LOADING", "MASTERDOWN" -> retryOrFail(error);
             default -> {
                 if (tryReport()) operation.answered(from, error);
             }
         }
+    }
+
+    private void retryOrFail(Reply.Failure error) {
+        retries.afterError(error.code())
+                .ifPresentOrElse(this::routeAfter, () -> fail(RequestFailure.of(error)));
     }
 
     private void redirect(Endpoint from, Reply.Failure error) {

@@ -47,6 +47,7 @@ record LibraryConnector(
     private static final byte[][] HELLO = command("HELLO", "2");
     private static final byte[][] NAME = command("CLIENT", "SETINFO", "LIB-NAME", "hearsay");
     private static final byte[][] VERSION = command("CLIENT", "SETINFO", "LIB-VER", "1");
+    private static final byte[][] MAINTENANCE = command("CLIENT", "MAINT_NOTIFICATIONS", "ON");
     private static final byte[][] INFO = command("INFO", "persistence", "replication");
 
     static byte[][] command(String... words) {
@@ -65,7 +66,7 @@ record LibraryConnector(
                             settings.withTimeouts(
                                     SHARED_CONNECT_MILLIS, settings.commandTimeoutMillis());
                     case IOREDIS -> settings.withTimeouts(SHARED_CONNECT_MILLIS, NO_TIMEOUT_MILLIS);
-                    case JEDIS, REDIS_PY -> withOneTimeout(settings);
+                    case JEDIS, REDIS_PY, REDIS_PY_8 -> withOneTimeout(settings);
                 };
         whenDone(
                 Connection.open(node, timeouts, ports)
@@ -105,6 +106,11 @@ record LibraryConnector(
                     case JEDIS -> greet(opened, NAME, VERSION);
                     case REDIS_PY ->
                             greet(opened, NAME).thenCompose(reply -> greet(opened, VERSION));
+                    case REDIS_PY_8 ->
+                            greet(opened, HELLO)
+                                    .thenCompose(reply -> greet(opened, MAINTENANCE))
+                                    .thenCompose(reply -> greet(opened, NAME))
+                                    .thenCompose(reply -> greet(opened, VERSION));
                 };
         return handshake
                 .thenApply(reply -> opened)

@@ -6,20 +6,27 @@ import java.util.Optional;
 
 /// A client library, and those of its settings that decide whether a service recovers.
 ///
+/// @param attempts the most that a pooled library makes for each one of the application
 /// @param poolSize the most connections of one pooled client to one node
 /// @param offlineQueue whether a shared connection holds commands while it is disconnected
 /// @param refresh the period at which the client looks up the masters; empty for none
 /// @param adaptiveRefresh whether errors make it refresh the slot map
 public record LibraryOptions(
         Library kind,
+        int attempts,
         int poolSize,
         boolean offlineQueue,
         Optional<Duration> refresh,
         boolean adaptiveRefresh) {
 
     public static final int UNBOUNDED_POOL = Integer.MAX_VALUE;
+    private static final int MAX_ATTEMPTS = 100;
 
     public LibraryOptions {
+        if (attempts < 1 || attempts > MAX_ATTEMPTS)
+            throw new IllegalArgumentException(
+                    "attempts includes the first one and must be from 1 to %s, but was %s"
+                            .formatted(MAX_ATTEMPTS, attempts));
         if (poolSize < 1)
             throw new IllegalArgumentException(
                     "pool-size must be at least 1, or none, but was " + poolSize);
@@ -30,6 +37,6 @@ public record LibraryOptions(
     }
 
     LibraryOptions withPoolSize(int size) {
-        return new LibraryOptions(kind, size, offlineQueue, refresh, adaptiveRefresh);
+        return new LibraryOptions(kind, attempts, size, offlineQueue, refresh, adaptiveRefresh);
     }
 }

@@ -159,6 +159,11 @@ final class MasterLookup {
         lookUp(isFound -> {});
     }
 
+    /// Asks for the slots, and then continues whether or not a node has answered.
+    void refresh(Runnable next) {
+        lookUp(isFound -> next.run());
+    }
+
     void close() {
         subscriptions.values().forEach(Connection::close);
     }
@@ -222,7 +227,7 @@ final class MasterLookup {
 
     /// Only redis-py refuses a master that the Sentinel holds to be down.
     private CompletionStage<Boolean> askSentinel(Endpoint sentinel) {
-        boolean checksFlags = context.library() == Library.REDIS_PY;
+        boolean checksFlags = context.library().isRedisPy();
         var command =
                 LibraryConnector.command(
                         "SENTINEL",

@@ -9,8 +9,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// A pool of connections, as in Jedis and redis-py. A request waits without a limit for its turn.
-/// The timeout applies to each step after that, and closes the connection.
+/// A pool of connections, as in Jedis and redis-py. A request waits without a limit for its turn,
+/// except in redis-py 8. The timeout applies to each step after that, and closes the connection.
 ///
 /// A new connection carries no command until its handshake is answered, so a stalled server
 /// collects few abandoned commands. It is the cost of connections that can keep such a server down.
@@ -49,6 +49,12 @@ final class PooledChannel implements NodeChannel {
 
     @Override
     public void send(LibraryCall call) {
+        if (context.library() == Library.REDIS_PY_8
+                && activeCount >= context.options().poolSize()) {
+            call.fail(
+                    RequestFailure.of(RequestFailure.Kind.REPORTED, "the connection pool is full"));
+            return;
+        }
         waiting.add(call);
         dispatch();
     }
@@ -90,7 +96,12 @@ final class PooledChannel implements NodeChannel {
 
     private void fail(LibraryCall call, ConnectionFailure failure) {
         masters.onError();
-        call.fail(failure);
+        var pause = call.pauseAfterFailedConnection();
+        if (pause.isPresent() && pause.get().keepsConnection()) {
+            context.after(pause.get().millis(), () -> borrowFor(call));
+            return;
+        }
+        pause.ifPresentOrElse(call::routeAfter, () -> call.fail(failure));
         release();
     }
 

@@ -7,12 +7,13 @@ import hearsay.simulations.runtime.QueuedEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// The event loop of a modelled process. Like that of Redis, it does not run while the process is
-/// paused or waits for its disk.
+/// paused, or waits for its disk or for the target of a MIGRATE.
 ///
 /// The two differ in what comes next. A signal interrupts `epoll_wait`, so a resumed process runs
 /// its timers before it reads its sockets. After a call to the disk, the sockets come first.
@@ -24,6 +25,8 @@ final class ProcessLoop<M> implements ProcessDisk.Caller {
 
     /// A loop that was woken between two ticks rounds its next timeout up to a multiple of this.
     private static final long TIMEOUT_UNIT_NANOS = 1_000_000;
+
+    private static final long TIMEOUT_POLL_NANOS = 20_000_000;
 
     private final EventQueue eventQueue;
     private final PausableMailbox<M> mailbox;
@@ -99,6 +102,7 @@ final class ProcessLoop<M> implements ProcessDisk.Caller {
 
     void pause() {
         isPaused = true;
+        endpoint.forBlockingCalls().pause();
         disk.pause();
         stop();
     }
@@ -110,6 +114,7 @@ final class ProcessLoop<M> implements ProcessDisk.Caller {
             runOverdue();
         }
         disk.resume();
+        endpoint.forBlockingCalls().resume();
     }
 
     boolean isBlocked() {
@@ -128,6 +133,26 @@ final class ProcessLoop<M> implements ProcessDisk.Caller {
     public void blockUntil(CompletionStage<?> done) {
         block();
         var unused = done.whenComplete((result, failure) -> unblock());
+    }
+
+    /// Blocks in calls on the sockets of [NetworkEndpoint#forBlockingCalls].
+    void blockOnSockets(CompletionStage<?> done, Runnable checkTimeout) {
+        var pending = done.toCompletableFuture();
+        block();
+        // The turn that completes the call ends first.
+        var unused = pending.thenRun(() -> eventQueue.after(0, this::unblock));
+        pollUntil(pending, checkTimeout);
+    }
+
+    private void pollUntil(Future<?> done, Runnable check) {
+        var unused =
+                eventQueue.at(
+                        eventQueue.nanos() + TIMEOUT_POLL_NANOS,
+                        () -> {
+                            if (done.isDone() || disk.isKilled()) return;
+                            if (!isPaused) check.run();
+                            pollUntil(done, check);
+                        });
     }
 
     /// Lets the process exit once its last calls to the disk have returned.

@@ -1,5 +1,6 @@
 package hearsay.simulations.world;
 
+import hearsay.gossip.version.Release;
 import hearsay.node.config.StockConfig;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
@@ -24,7 +25,9 @@ public final class SettingDoubts {
                 .forEach((name, value) ->
                         doubts.add(
                                 Kind.UNLIKE_COPY.about(
-                                        labelOf(name),
+                                        Release.find(value).isPresent()
+                                                ? "a stand-in runs for your " + value
+                                                : labelOf(name),
                                         "The copy does not have your %s %s."
                                                 .formatted(labelOf(name), quoteIfEmpty(value)))));
         findReplacedByBuiltIn(plan).ifPresent(doubts::add);

@@ -2,6 +2,8 @@ package hearsay.simulations.world;
 
 import hearsay.node.port.DeclaredData;
 import hearsay.node.port.Machine;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 
 /// The machine information that a simulated node sees: a small, constant machine on which nothing
@@ -9,7 +11,12 @@ import java.util.function.LongConsumer;
 ///
 /// @param processId the process ID, which changes with each restart
 /// @param pause pauses the node for the given number of microseconds
-record SimulatedMachine(long processId, LongConsumer pause, DeclaredData declaredData)
+/// @param block see [#awaitMigration]
+record SimulatedMachine(
+        long processId,
+        LongConsumer pause,
+        BiConsumer<CompletionStage<?>, Runnable> block,
+        DeclaredData declaredData)
         implements Machine {
 
     private static final long MIB = 1024 * 1024;
@@ -65,5 +72,15 @@ record SimulatedMachine(long processId, LongConsumer pause, DeclaredData declare
     @Override
     public void stall(long micros) {
         pause.accept(micros);
+    }
+
+    @Override
+    public void awaitMigration(CompletionStage<?> done, Runnable checkTimeout) {
+        block.accept(done, checkTimeout);
+    }
+
+    @Override
+    public boolean isSimulated() {
+        return true;
     }
 }

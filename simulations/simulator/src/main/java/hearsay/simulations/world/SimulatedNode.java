@@ -12,6 +12,7 @@ import hearsay.gossip.member.NodesConf;
 import hearsay.gossip.rules.CustomRules;
 import hearsay.gossip.rules.RuleVariants;
 import hearsay.gossip.rules.Rules;
+import hearsay.gossip.version.Difference;
 import hearsay.node.actor.NodeActor;
 import hearsay.node.bus.Bus;
 import hearsay.node.bus.BusListener;
@@ -41,9 +42,11 @@ import hearsay.simulations.runtime.Simulation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -145,8 +148,13 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
                         host.clock()::nanos,
                         rng,
                         endpoint.links(dns, loop::blockFor),
+                        endpoint.forBlockingCalls().links(dns, loop::blockFor),
                         host.log(),
-                        new SimulatedMachine(1000 + host.startCount(), this::pauseFor, data),
+                        new SimulatedMachine(
+                                1000 + host.startCount(),
+                                this::pauseFor,
+                                loop::blockOnSockets,
+                                data),
                         behavior.disk().apply(disk));
         var clustered =
                 new NodeActor.ClusterDependencies(
@@ -360,10 +368,15 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
     /// Returns the ways in which this node has acted unlike a real server. The subject of an
     /// improvement is its ID.
     List<Doubt> modelDifferences() {
-        if (member == null || parts == null) return List.of();
+        if (parts == null) return List.of();
         var version = parts.server().settings().server().version();
         List<Doubt> doubts = new ArrayList<>();
-        for (var rule : member.appliedImprovements())
+        Set<Difference> applied = EnumSet.noneOf(Difference.class);
+        if (member != null) applied.addAll(member.appliedImprovements());
+        if (parts.server().runner() instanceof Dispatcher dispatcher
+                && dispatcher.hasReplayedForbiddenCommand())
+            applied.add(Difference.AOF_REPLAY_IGNORES_ACL);
+        for (var rule : applied)
             if (version.isImprovedBy(rule))
                 doubts.add(
                         Doubt.Kind.MODEL_DIFFERENCE.about(
@@ -373,7 +386,7 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
                                         version,
                                         version.withoutImprovements(),
                                         rule.description())));
-        if (member.hasSeenReplicaCycle())
+        if (member != null && member.hasSeenReplicaCycle())
             doubts.add(
                     Doubt.Kind.MODEL_DIFFERENCE.of(
                             "Two nodes were replicas of each other. A real server can then loop forever (valkey#651), which the model does not do; check with --server."));

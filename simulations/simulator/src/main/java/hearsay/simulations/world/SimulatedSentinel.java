@@ -97,7 +97,10 @@ final class SimulatedSentinel implements SimulatedProcess, SentinelListener {
                         endpoint.links(),
                         host.log(),
                         new SimulatedMachine(
-                                FIRST_PID + host.startCount(), micros -> {}, DeclaredData.NONE),
+                                FIRST_PID + host.startCount(),
+                                micros -> {},
+                                (done, check) -> {},
+                                DeclaredData.NONE),
                         disk);
         var sentinelWorld =
                 new hearsay.sentinel.actor.SentinelWorld(

@@ -16,6 +16,7 @@ import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.simulations.timeline.TimelineText;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import java.io.IOException;
@@ -58,6 +59,75 @@ class FidelityIT {
                 """;
         for (Scenario scenario : List.of(read(text), on(redis(), read(text))))
             Races.find(scenario, run -> MetricId.LOST_WRITES.require(run.metrics()) > 1);
+    }
+
+    @Test
+    void migrate_blocks_its_source_until_the_target_answers() {
+        String text =
+                """
+                world { masters = 5, node-timeout = 1s }, lasts = 8s, settles = 8s, workloads = []
+                faults = [
+                  { at = 100ms, send = 7000, command = "SET book v" }
+                  { at = 200ms, send = 7001, command = "CLUSTER SETSLOT 1337 IMPORTING id-of:7000" }
+                  { at = 400ms, pause = 7001, for = 7s }
+                  { at = 500ms, send = 7000, command = "MIGRATE host-of:7001 7001 book 0 %s" }
+                ]
+                """;
+        for (var run : onBoth(read(text.formatted(60_000))))
+            assertThat(MetricId.FAILOVERS.require(run.metrics())).isEqualTo(2);
+        for (var run : onBoth(read(text.formatted(200))))
+            assertThat(MetricId.FAILOVERS.require(run.metrics())).isEqualTo(1);
+    }
+
+    @Test
+    void restart_drops_the_transactions_that_the_default_user_may_not_run() {
+        String text =
+                """
+                world { standalone = yes, replicas = 0, redis-conf { appendonly = yes, user = ["default off"] } }
+                lasts = 1s, workloads = []
+                faults = [
+                  { at = 100ms, send = 7000, command = "EVAL \\"redis.call('SET','a',1) redis.call('SET','b',1)\\" 0" }
+                  { at = 200ms, send = 7000, command = "SET c 1" }
+                  { at = 300ms, stop = 7000, for = 100ms }
+                  { at = 900ms, send = 7000, command = DBSIZE }
+                ]
+                """;
+        for (var run : onBoth(read(text)))
+            assertThat(timelineOf(run)).contains("DBSIZE: (integer) 1");
+
+        var improved = ScenarioRun.of(read(text + "world.version = redis-7.2"), 1);
+        assertThat(timelineOf(improved)).contains("DBSIZE: (integer) 3");
+        assertThat(improved.doubts())
+                .anyMatch(doubt -> doubt.subject().equals("aof-replay-ignores-acl"));
+    }
+
+    @Test
+    void valkey_does_not_start_on_a_full_disk() {
+        String text =
+                """
+                world { version = valkey-9.1.0, masters = 1, replicas = 1 }, lasts = 2s, workloads = []
+                faults = [{ at = 500ms, full-disk = 7001, for = 1s }, { at = 600ms, crash = 7001, for = 100ms }]
+                """;
+        for (var run :
+                List.of(
+                        ScenarioRun.of(read(text), 1),
+                        run(read(text), ExternalTools.requireServer("valkey-9.1"))))
+            assertThat(timelineOf(run)).contains("exited with an error").doesNotContain("{peer}");
+    }
+
+    @Test
+    void zeros_at_the_end_of_an_aof_keep_a_server_from_starting() {
+        String text =
+                """
+                world { standalone = yes, replicas = 0, disk.file-system = worst, redis-conf.appendonly = yes }
+                lasts = 3s, faults = [{ at = 1700ms, power-cut = 7000, for = 100ms }]
+                """;
+        for (Scenario scenario : List.of(read(text), on(redis(), read(text))))
+            Races.find(scenario, run -> timelineOf(run).contains("Bad file format"));
+    }
+
+    private static String timelineOf(RunResult run) {
+        return String.join("\n", TimelineText.of(run.timeline()).format());
     }
 
     @Test

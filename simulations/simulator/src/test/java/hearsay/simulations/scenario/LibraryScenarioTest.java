@@ -13,6 +13,7 @@ import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.RedisReply;
 import hearsay.simulations.recovery.Recovery;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -66,6 +67,67 @@ class LibraryScenarioTest {
     void held_commands_start_a_storm_and_a_handshake_prevents_one(
             String key, String fault, Recovery.State expected) {
         assertThat(recovery(SINGLE + STORM.formatted(key, fault))).isEqualTo(expected);
+    }
+
+    /// Jedis throws CLUSTERDOWN at once, where redis-py sleeps and tries again.
+    @ParameterizedTest
+    @CsvSource({"jedis, false", "redis-py-8, true", "'redis-py-8, attempts = 1', false"})
+    void libraries_retry_by_their_own_rules(String library, boolean survives) {
+        String load = writer("connection { library = %s }".formatted(library));
+        var result =
+                run(
+                        CLUSTER
+                                + load
+                                + "faults = [{ at = 1s, error-reply = all, error = CLUSTERDOWN, command = INCR, for = 1s }]");
+
+        assertThat(metric(MetricId.AVAILABILITY, result) == 100).isEqualTo(survives);
+    }
+
+    @Test
+    void jedis_repeats_failed_connections_in_a_cluster() {
+        String crash =
+                "world { masters = 1, replicas = 0 }, faults = [{ at = 1s, crash = 7000, for = 200ms }]\n";
+        var repeated = run(crash + writer("connection.library = jedis").replace("200ms", "2s"));
+        var single =
+                run(
+                        crash
+                                + writer("connection { library = jedis, attempts = 1 }")
+                                        .replace("200ms", "2s"));
+
+        assertThat(
+                        repeated.service()
+                                .ranges()
+                                .getFirst()
+                                .errors()
+                                .getOrDefault("no connection", 0L))
+                .isLessThan(single.service().ranges().getFirst().errors().get("no connection"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"redis-py, 100, 100", "redis-py-8, 74, 84"})
+    void full_pool_of_redis_py_8_refuses_at_once(String library, double low, double high) {
+        String load =
+                "lasts = 10s, workloads = [{ kind = counters, reads = 0, clients = 1, rate = 100, timeout = 5s, retry.attempts = 1, connection.library = %s }]\n";
+        var result =
+                run(
+                        SINGLE
+                                + load.formatted(library)
+                                + "faults = [{ at = 3s, pause = 7000, for = 3s }]");
+
+        assertThat(metric(MetricId.AVAILABILITY, result)).isBetween(low, high);
+    }
+
+    @Test
+    void saved_scenario_of_format_1_keeps_a_pool_without_attempts_of_its_own() {
+        String saved =
+                ScenarioFormatter.of(ScenarioFixture.parse(writer("connection.library = jedis")));
+        String older =
+                saved.replace("format = 2", "format = 1")
+                        .replace("attempts = 5, pool-size", "pool-size");
+
+        assertThat(saved).contains("attempts = 5, pool-size");
+        assertThat(ScenarioFormatter.of(ScenarioFile.read(older, "old.conf", new TreeMap<>())))
+                .contains("attempts = 1, pool-size");
     }
 
     @Test
@@ -161,6 +223,6 @@ class LibraryScenarioTest {
         var result = run(SINGLE + writer("connection.mode = pooled"));
 
         assertThat(Answer.of(result).premises())
-                .contains("The clients behave like redis-py (connection.library).");
+                .contains("The clients behave like redis-py 7.4 (connection.library).");
     }
 }

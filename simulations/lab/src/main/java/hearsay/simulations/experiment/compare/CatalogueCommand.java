@@ -9,13 +9,15 @@ import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.deployment.ReportedVersion;
 import hearsay.simulations.run.option.ExperimentOptions;
 import hearsay.simulations.run.option.NumberOption;
+import hearsay.simulations.runner.LocalSeedRunner;
 import hearsay.simulations.runner.SeedRange;
-import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.runner.Variant;
 import hearsay.simulations.scenario.RealServers;
+import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFormatter;
+import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.search.DrawnScenarios;
 import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.sim.TerminalRunner;
@@ -27,9 +29,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -47,7 +51,7 @@ import picocli.CommandLine.Spec;
         header = "Runs scenarios on the model and on a real server, both in virtual time.",
         description = {
             "A scenario runs on the --server of the version that it names, or else on the first.",
-            "A suspected difference gets more seeds. Exits with 1 if verdicts, failovers or the loss of writes then differ, if the median outage differs by more than 10 %%, or if no scenario could be compared.",
+            "A suspected difference gets more seeds. Exits with 1 if verdicts, harms, failovers or the states of the timeline then differ, if the median outage differs by more than 10 %%, or if no scenario could be compared.",
             ""
         },
         footer = {
@@ -145,7 +149,9 @@ final class CatalogueCommand implements Callable<Integer> {
             throw options.usageError("--draw makes its own scenarios. Remove it, or the names.");
         return LongStream.range(0, drawCount)
                 .mapToObj(index ->
-                        DrawnScenarios.draw(options.seed() + index, isAgainstPlainProcesses()))
+                        isAgainstPlainProcesses()
+                                ? DrawnScenarios.draw(options.seed() + index, true)
+                                : DrawnScenarios.drawWide(options.seed() + index))
                 .toList();
     }
 
@@ -218,10 +224,11 @@ final class CatalogueCommand implements Callable<Integer> {
         Scenario onModel = exact.with(onBinary.checkedInvariants());
 
         var comparison = new ModelComparison(new ArrayList<>(), new ArrayList<>());
-        for (int count : List.of(seedCount, Math.max(2 * seedCount, MIN_CONFIRMING_SEEDS))) {
+        for (int count :
+                List.of(seedCount, 2 * seedCount, Math.max(2 * seedCount, MIN_CONFIRMING_SEEDS))) {
             runUpTo(count, onModel, comparison.model());
             runUpTo(count, onBinary, comparison.real());
-            if (!comparison.isSuspect()) break;
+            if (!comparison.isSuspect() || comparison.isClearlyDifferent()) break;
         }
         return new ComparisonRow(
                 comparison.formatMedians(MetricId.OUTAGE),
@@ -231,13 +238,29 @@ final class CatalogueCommand implements Callable<Integer> {
                 comparison.isModelSafer() && !comparison.hasWarning());
     }
 
-    private void runUpTo(int count, Scenario scenario, List<SeedResult> results)
+    private void runUpTo(int count, Scenario scenario, List<ComparedRun> results)
             throws IOException, InterruptedException {
+        if (results.size() == count) return;
         var seeds = new SeedRange(options.seed() + results.size(), options.seed() + count - 1);
+        Map<Long, List<String>> states = new ConcurrentHashMap<>();
+        var runner =
+                new LocalSeedRunner(seed -> {
+                    RunResult run = ScenarioRun.of(scenario, seed);
+                    states.put(seed, ComparedRun.statesOf(run));
+                    return run;
+                });
         TerminalRunner.local(Optional.empty(), spec.commandLine().getErr())
                 .run(
-                        List.of(Variant.of(scenario, seeds)),
+                        List.of(Variant.of(scenario, seeds).simulatedBy(runner::runSeed)),
                         /* isChoice= */ false,
-                        finished -> results.addAll(finished.first().runs()));
+                        finished ->
+                                finished.first()
+                                        .runs()
+                                        .forEach(run ->
+                                                results.add(
+                                                        new ComparedRun(
+                                                                run,
+                                                                states.getOrDefault(
+                                                                        run.seed(), List.of())))));
     }
 }

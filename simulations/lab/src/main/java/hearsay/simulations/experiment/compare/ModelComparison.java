@@ -1,9 +1,7 @@
 package hearsay.simulations.experiment.compare;
 
-import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.doubt.Doubt.Kind;
-import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.statistics.Sample;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +13,7 @@ import org.apache.commons.statistics.inference.MannWhitneyUTest;
 
 /// The results of one scenario on the model and on the binary that it imitates. The two draw their
 /// random numbers differently, so only distributions can be compared, not single seeds.
-record ModelComparison(List<SeedResult> model, List<SeedResult> real) {
+record ModelComparison(List<ComparedRun> model, List<ComparedRun> real) {
 
     /// A scenario has up to about five tests, so two equal runtimes differ in fewer than 5 % of
     /// them.
@@ -36,9 +34,16 @@ record ModelComparison(List<SeedResult> model, List<SeedResult> real) {
 
     /// Returns whether these runs differ enough to be worth more seeds.
     boolean isSuspect() {
-        return !traitsOf(model).keySet().equals(traitsOf(real).keySet())
+        return rates().anyMatch(rate -> rate.onModel == 0 || rate.onBinary == 0)
                 || !differences(SUSPICION).isEmpty()
                 || isOutageApart();
+    }
+
+    /// Returns whether all runs of one side have a trait that none of the other has, beyond chance.
+    boolean isClearlyDifferent() {
+        return rates().anyMatch(rate ->
+                Math.abs(rate.onModel - rate.onBinary) == model.size()
+                        && pValue(rate) < SIGNIFICANCE);
     }
 
     /// Describes the differences that are not sampling error.
@@ -63,7 +68,7 @@ record ModelComparison(List<SeedResult> model, List<SeedResult> real) {
     /// Returns whether the model's answer warns of a difference from real servers.
     boolean hasWarning() {
         return model.stream()
-                .map(SeedResult::verdict)
+                .map(run -> run.result().verdict())
                 .anyMatch(run ->
                         Stream.of(Kind.MODEL_DIFFERENCE, Kind.IGNORED_DIRECTIVE, Kind.BUSY_NODE)
                                 .anyMatch(run::has));
@@ -72,7 +77,7 @@ record ModelComparison(List<SeedResult> model, List<SeedResult> real) {
     private List<String> differences(double significance) {
         var differences = new ArrayList<String>();
         if (Stream.concat(model.stream(), real.stream())
-                .allMatch(result -> result.metrics().isEmpty()))
+                .allMatch(result -> result.result().metrics().isEmpty()))
             differences.add("no run has finished");
         rates().filter(rate -> pValue(rate) < significance)
                 .map(this::describe)
@@ -89,11 +94,19 @@ record ModelComparison(List<SeedResult> model, List<SeedResult> real) {
         var ofReal = traitsOf(real);
         return Stream.concat(ofModel.keySet().stream(), ofReal.keySet().stream())
                 .distinct()
+                .filter(trait -> hasReadAllKeys() || !trait.equals(ComparedRun.LOST_WRITES))
                 .map(trait ->
                         new Rate(
                                 trait,
                                 ofModel.getOrDefault(trait, 0),
                                 ofReal.getOrDefault(trait, 0)));
+    }
+
+    /// Only the model can see the keys of a cluster that stays down.
+    private boolean hasReadAllKeys() {
+        return real.stream()
+                .allMatch(run ->
+                        MetricId.UNREADABLE_KEYS.find(run.result().metrics()).orElse(0) == 0);
     }
 
     private String describe(Rate rate) {
@@ -111,27 +124,11 @@ record ModelComparison(List<SeedResult> model, List<SeedResult> real) {
                 .getPValue();
     }
 
-    private static SortedMap<String, Integer> traitsOf(List<SeedResult> results) {
+    private static SortedMap<String, Integer> traitsOf(List<ComparedRun> results) {
         var counts = new TreeMap<String, Integer>();
         for (var result : results)
-            for (String trait : traitsOf(result)) counts.merge(trait, 1, Integer::sum);
+            for (String trait : result.traits()) counts.merge(trait, 1, Integer::sum);
         return counts;
-    }
-
-    private static List<String> traitsOf(SeedResult result) {
-        var traits = new ArrayList<String>();
-        for (var verdict : result.failedVerdicts())
-            traits.add(
-                    verdict.invariant().name()
-                            + (verdict instanceof InvariantResult.Violated
-                                    ? " is violated"
-                                    : " is undecided"));
-        if (result.isInconclusive()) traits.add("inconclusive");
-        if (MetricId.LOST_WRITES.find(result.metrics()).orElse(0) > 0)
-            traits.add("writes are lost");
-        for (int count = 1; count <= MetricId.FAILOVERS.find(result.metrics()).orElse(0); count++)
-            traits.add(count == 1 ? "a failover" : count + " or more failovers");
-        return traits;
     }
 
     private boolean outageDiffers(double significance) {
@@ -146,20 +143,20 @@ record ModelComparison(List<SeedResult> model, List<SeedResult> real) {
         return Math.abs(medianOutage(model) - medianOutage(real)) > TOLERANCE * medianOutage(real);
     }
 
-    private static double medianOutage(List<SeedResult> results) {
+    private static double medianOutage(List<ComparedRun> results) {
         return Sample.of(outagesOf(results)).median();
     }
 
     /// A scenario without clients has no outage.
-    private static double[] outagesOf(List<SeedResult> results) {
+    private static double[] outagesOf(List<ComparedRun> results) {
         return results.stream()
-                .mapToDouble(result -> MetricId.OUTAGE.find(result.metrics()).orElse(0))
+                .mapToDouble(result -> MetricId.OUTAGE.find(result.result().metrics()).orElse(0))
                 .toArray();
     }
 
-    private static List<Double> valuesOf(List<SeedResult> results, MetricId metric) {
+    private static List<Double> valuesOf(List<ComparedRun> results, MetricId metric) {
         return results.stream()
-                .flatMapToDouble(result -> metric.find(result.metrics()).stream())
+                .flatMapToDouble(result -> metric.find(result.result().metrics()).stream())
                 .boxed()
                 .toList();
     }

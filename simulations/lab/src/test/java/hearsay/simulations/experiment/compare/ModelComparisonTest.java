@@ -33,8 +33,24 @@ class ModelComparisonTest {
     }
 
     @Test
+    void a_state_that_only_the_binary_reaches_makes_the_model_safer() {
+        var real =
+                runs(1000).stream()
+                        .map(run -> new ComparedRun(run.result(), List.of("down at the end")))
+                        .toList();
+        var comparison = new ModelComparison(runs(1000), real);
+
+        assertThat(comparison.differences()).containsExactly("down at the end in 0 / 7 of 7 seeds");
+        assertThat(comparison.isModelSafer()).isTrue();
+    }
+
+    @Test
     void two_sides_that_both_failed_to_run_do_not_agree() {
-        var failed = List.of(new SeedResult(1, List.of(), List.of(), 0, 0, Optional.empty()));
+        var failed =
+                List.of(
+                        new ComparedRun(
+                                new SeedResult(1, List.of(), List.of(), 0, 0, Optional.empty()),
+                                List.of()));
         assertThat(new ModelComparison(failed, failed).differences()).isNotEmpty();
     }
 
@@ -56,7 +72,7 @@ class ModelComparisonTest {
                 .containsExactly("whole-files is violated in 0 / 1 of 7 seeds");
     }
 
-    private static List<SeedResult> runs(double outage, InvariantResult... failed) {
+    private static List<ComparedRun> runs(double outage, InvariantResult... failed) {
         return LongStream.rangeClosed(1, 7)
                 .mapToObj(seed ->
                         new SeedResult(
@@ -66,6 +82,7 @@ class ModelComparisonTest {
                                 0,
                                 0,
                                 Optional.empty()))
+                .map(run -> new ComparedRun(run, List.of()))
                 .toList();
     }
 }

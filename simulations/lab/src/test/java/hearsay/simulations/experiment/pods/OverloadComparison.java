@@ -97,7 +97,7 @@ record OverloadComparison(OverloadSetting setting, double plainShare, Recovery p
                         setting.clients(),
                         setting.rate(),
                         setting.timeoutMillis(),
-                        setting.totalAttempts(),
+                        setting.attempts(),
                         setting.backoffMillis(),
                         setting.backoffMillis(),
                         setting.library(),

@@ -47,8 +47,7 @@ record OverloadSetting(
     static final int CAPACITY = 50;
     static final int FAULT_AT_SECOND = 3;
 
-    private static final List<String> LIBRARIES =
-            List.of("lettuce", "ioredis", "jedis", "redis-py");
+    static final List<String> LIBRARIES = List.of("lettuce", "ioredis", "jedis", "redis-py");
     private static final List<String> VERSIONS = List.of("redis-7.2", "valkey-9.1");
 
     /// Takes libraries, topologies and faults in turn. Draws each other value on its own, so
@@ -74,6 +73,26 @@ record OverloadSetting(
                 canRefresh && random.nextBoolean() ? 5000 : 0);
     }
 
+    /// Draws a crash or a stall under a light load, whose result is an availability.
+    static OverloadSetting drawLight(SplittableRandom random, int index, List<String> libraries) {
+        var topology = Topology.values()[index % 3];
+        return new OverloadSetting(
+                libraries.get(index % libraries.size()),
+                topology,
+                VERSIONS.get(random.nextInt(VERSIONS.size())),
+                random.nextBoolean() ? Fault.CRASH : Fault.PAUSE,
+                random.nextInt(1000, 8001),
+                2,
+                0,
+                true,
+                20,
+                random.nextInt(1, 3),
+                random.nextInt(500, 2001),
+                random.nextInt(1, 3),
+                random.nextInt(10, 201),
+                0);
+    }
+
     int masters() {
         return topology == Topology.CLUSTER ? 3 : 1;
     }
@@ -90,7 +109,7 @@ record OverloadSetting(
         return masters() * CAPACITY * loadPercent / 100;
     }
 
-    /// Returns the attempts with those of the library itself, as the guide says to count them.
+    /// Returns the attempts with those of the library itself.
     int totalAttempts() {
         if (topology != Topology.CLUSTER) return attempts;
         return attempts * Map.of("jedis", 5, "redis-py", 4).getOrDefault(library, 1);

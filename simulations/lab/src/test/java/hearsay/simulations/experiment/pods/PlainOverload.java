@@ -30,6 +30,9 @@ final class PlainOverload {
     private static final int MAX_SERVERS = Integer.getInteger("hearsay.overloads.servers", 15);
     private static final Path SOURCES = Path.of("src/test/resources/overload");
 
+    /// The directory that has the package of redis-py 8, which conda-forge lacks; "" if none does.
+    static final String REDIS_PY_8 = System.getProperty("hearsay.redis-py-8", "");
+
     private final Path directory;
     private final Path module;
     private final String python;
@@ -57,6 +60,29 @@ final class PlainOverload {
         execute(List.of("cc", "-shared", "-fPIC", "-o", "" + module, SOURCES + "/slow.c"));
     }
 
+    /// Runs each setting for some seconds, and returns the lines that its application has printed.
+    List<Future<List<String>>> requestsOf(List<OverloadSetting> settings, int seconds) {
+        settings.forEach(setting -> ExternalTools.requireServer(setting.version()));
+        try (var threads = Executors.newCachedThreadPool()) {
+            return settings.stream()
+                    .map(setting -> threads.submit(() -> requestsOf(setting, seconds)))
+                    .toList();
+        }
+    }
+
+    private List<String> requestsOf(OverloadSetting setting, int seconds)
+            throws IOException, InterruptedException {
+        Path result = directory.resolve("%08x.txt".formatted(setting.toString().hashCode()));
+        if (!Files.exists(result))
+            Files.move(
+                    run(
+                            setting,
+                            seconds,
+                            Files.createTempDirectory(directory, result.getFileName() + "-")),
+                    result);
+        return Files.readAllLines(result);
+    }
+
     /// Returns, for each setting, the share of the last requests that succeed on the worst shard.
     List<Future<Double>> finalShares(List<OverloadSetting> settings) {
         // A missing server can skip the test only from the test's own thread.
@@ -69,20 +95,16 @@ final class PlainOverload {
     }
 
     private double finalShare(OverloadSetting setting) throws IOException, InterruptedException {
-        Path result = directory.resolve("%08x.txt".formatted(setting.toString().hashCode()));
-        if (!Files.exists(result))
-            Files.move(
-                    run(setting, Files.createTempDirectory(directory, result.getFileName() + "-")),
-                    result);
-        List<String> lines = Files.readAllLines(result);
+        List<String> lines = requestsOf(setting, SECONDS);
         assertThat(worstShare(lines, setting.masters(), 0, FAULT_AT_SECOND - 1))
-                .as("the share before the fault in %s", result)
+                .as("the share before the fault in %s", setting)
                 .isGreaterThan(0.5);
         return worstShare(lines, setting.masters(), LAST_SECOND - FINAL_SECONDS, LAST_SECOND);
     }
 
     /// Returns the file with the application's output.
-    private Path run(OverloadSetting setting, Path own) throws IOException, InterruptedException {
+    private Path run(OverloadSetting setting, int seconds, Path own)
+            throws IOException, InterruptedException {
         Path output = own.resolve("requests.txt");
         servers.acquire(setting.servers());
         try (var deployment = new IsolatedDeployment(setting, module, own)) {
@@ -93,7 +115,7 @@ final class PlainOverload {
                 deployment.beginFault();
                 Thread.sleep(setting.faultMillis());
                 if (setting.faultMillis() > 0) deployment.endFault();
-                Thread.sleep(1000L * (SECONDS - FAULT_AT_SECOND) - setting.faultMillis());
+                Thread.sleep(1000L * (seconds - FAULT_AT_SECOND) - setting.faultMillis());
                 assertThat(application.isAlive()).as("the application in %s runs", own).isTrue();
             } finally {
                 application.destroyForcibly().waitFor();
@@ -113,6 +135,12 @@ final class PlainOverload {
                         switch (setting.library()) {
                             case "redis-py" ->
                                     deployment.inside(python, SOURCES + "/application.py");
+                            case "redis-py-8" ->
+                                    deployment.inside(
+                                            "env",
+                                            "PYTHONPATH=" + REDIS_PY_8,
+                                            python,
+                                            SOURCES + "/application.py");
                             case "ioredis" ->
                                     deployment.inside("node", directory + "/application.mjs");
                             default ->

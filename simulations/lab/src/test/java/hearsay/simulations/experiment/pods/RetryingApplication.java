@@ -29,7 +29,8 @@ import redis.clients.jedis.exceptions.JedisException;
 /// An application that sends independent requests to an [IsolatedDeployment] through Jedis or
 /// Lettuce, and repeats those that fail. It runs until its standard input ends.
 ///
-/// It prints `due MILLIS KEY` for each request, and the same line with `ok` if it succeeds.
+/// It prints `due MILLIS KEY` for each request, and `ok MILLIS KEY MILLIS` with the time of its
+/// success.
 record RetryingApplication(
         Topology topology,
         boolean writes,
@@ -136,17 +137,23 @@ record RetryingApplication(
             LockSupport.parkNanos(startNanos + dueNanos - System.nanoTime());
             long dueMillis = dueNanos / 1_000_000;
             String key = "counter:" + random.nextInt(KEYS);
-            Thread.startVirtualThread(() -> request(client, dueMillis, key));
+            Thread.startVirtualThread(() -> request(client, dueMillis, key, startNanos));
             dueNanos += intervalNanos / 2 + random.nextLong(intervalNanos);
         }
     }
 
-    private void request(Consumer<String> client, long dueMillis, String key) {
+    private void request(Consumer<String> client, long dueMillis, String key, long startNanos) {
         System.out.println("due " + dueMillis + " " + key);
         for (int attempt = 0; attempt < attempts; attempt++) {
             try {
                 client.accept(key);
-                System.out.println("ok " + dueMillis + " " + key);
+                System.out.println(
+                        "ok "
+                                + dueMillis
+                                + " "
+                                + key
+                                + " "
+                                + (System.nanoTime() - startNanos) / 1_000_000);
                 return;
             } catch (JedisException | RedisException failed) {
                 LockSupport.parkNanos(backoffMillis * 1_000_000L);

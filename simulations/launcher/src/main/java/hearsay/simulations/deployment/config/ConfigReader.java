@@ -1,5 +1,6 @@
 package hearsay.simulations.deployment.config;
 
+import hearsay.gossip.version.Release;
 import hearsay.node.command.Commands;
 import hearsay.node.config.ByteStrings;
 import hearsay.node.config.CommandLine;
@@ -59,21 +60,32 @@ public final class ConfigReader {
     private final Map<String, Parsed> cache = new HashMap<>();
     private final Map<ServerVersion, LoadedConfig> defaults = new HashMap<>();
 
+    private final Optional<Release> release;
     private @Nullable ConfigReader anyVersion;
 
-    private ConfigReader(List<ServerVersion> versions, boolean isVersionExact) {
+    private ConfigReader(
+            List<ServerVersion> versions, boolean isVersionExact, Optional<Release> release) {
+        this.release = release;
         this.versions = versions;
         this.isVersionExact = isVersionExact;
     }
 
     /// @param isExact false if the version is only the nearest one that has a parser here
     public static ConfigReader of(ServerVersion version, boolean isExact) {
-        return new ConfigReader(List.of(version), isExact);
+        return new ConfigReader(
+                List.of(version),
+                isExact,
+                Optional.of(version.release()).filter(unused -> isExact));
+    }
+
+    /// Returns a reader that also knows the [NewerDirective]s of a release.
+    public ConfigReader forRelease(Release reported) {
+        return new ConfigReader(versions, isVersionExact, Optional.of(reported));
     }
 
     /// Returns a reader that accepts what any version accepts.
     public static ConfigReader ofAnyVersion() {
-        return new ConfigReader(ServerVersion.lines(), false);
+        return new ConfigReader(ServerVersion.lines(), false, Optional.empty());
     }
 
     /// @param isComplete true if the lines are all that the process gets
@@ -91,6 +103,14 @@ public final class ConfigReader {
         Map<String, List<List<String>>> repeated = new HashMap<>();
         byName.forEach((name, group) -> {
             ConfigLine last = group.getLast();
+            Optional<NewerDirective> newer = NewerDirective.find(last, release);
+            if (newer.isPresent()) {
+                if (!newer.get().isHarmless(last))
+                    unknown.add(
+                            "the value of %s (%s): %s"
+                                    .formatted(name, last.location(), newer.get().effect()));
+                return;
+            }
             Optional<DirectiveRole> role = DirectiveRole.of(name);
             if (role.isEmpty()) {
                 unknown.add("the directive %s (%s)".formatted(printable(name), last.location()));

@@ -91,6 +91,18 @@ public record Login(String user, String password) {
         return access;
     }
 
+    /// Returns whether the default user's permissions cover all writes, even if it is switched off.
+    static boolean mayDefaultUserWrite(Configuration server) {
+        return new Login("", "")
+                .rules(server)
+                .map(rules ->
+                        permits(rules, "set") == Access.GRANTED
+                                && rules.stream()
+                                        .anyMatch(rule -> rule.matches("(?i)allkeys|(%RW)?~\\*"))
+                                && rules.stream().noneMatch("-@write"::equalsIgnoreCase))
+                .orElse(true);
+    }
+
     private String userName() {
         return user.isEmpty() || password.isEmpty() ? "default" : user;
     }

@@ -9,6 +9,7 @@ import hearsay.simulations.deployment.config.ConfigLine;
 import hearsay.simulations.deployment.config.ConfigReader;
 import hearsay.simulations.deployment.config.ConfigRules;
 import hearsay.simulations.deployment.config.Configuration;
+import hearsay.simulations.deployment.config.DataLossBug;
 import hearsay.simulations.deployment.config.Flaw;
 import hearsay.simulations.deployment.input.ParsedInput.DirectiveLine;
 import java.util.ArrayList;
@@ -89,6 +90,12 @@ final class ConfigAssembler {
                                                         ? sentinel
                                                         : own.getOrDefault(member.id(), common))));
         check(configured, sentinel).forEach(input.notices::flaw);
+        DataLossBug.find(
+                        configured.members(member -> !member.isSentinel()).stream()
+                                .map(server -> server.settings().configuration())
+                                .toList(),
+                        deployment.version().map(ReportedVersion::release))
+                .forEach(input.notices::flaw);
         if (input.directiveLines.stream()
                 .anyMatch(line -> line.directive().text().matches("(?i)appendonly \"?no\"?")))
             input.notices.assumption(

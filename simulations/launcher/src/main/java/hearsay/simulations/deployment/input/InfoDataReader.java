@@ -98,6 +98,7 @@ public final class InfoDataReader {
                                         "The data may grow to your maxmemory of %s. State that size to plan for a full instance."
                                                 .formatted(ByteSizes.format(limit)))));
         warnIfFull();
+        warnOfOtherBuild();
         return new ReportedData(
                 readings,
                 highest("repl_backlog_size").stream().mapToLong(Math::round).findFirst(),
@@ -108,7 +109,9 @@ public final class InfoDataReader {
 
     private SortedMap<String, String> readDirectives() {
         SortedMap<String, String> directives = new TreeMap<>();
-        String policy = largest.text("maxmemory_policy");
+        // The model lacks the policies of Redis 8.6 that count only writes as use. They evict as
+        // much.
+        String policy = largest.text("maxmemory_policy").replaceFirst("-lrm$", "-lru");
         Optional<Double> limit = largest.bytes("maxmemory");
         if (limit.isPresent()
                 && policy.matches("noeviction|volatile-ttl|(allkeys|volatile)-(lru|lfu|random)")) {
@@ -154,6 +157,21 @@ public final class InfoDataReader {
             notes.add(
                     Kind.INCOMPLETE_COPY.of(
                             "Your server is at or near its maxmemory. It refuses writes with -OOM once its policy finds no key to evict, which a run shows only with that maxmemory and noeviction."));
+    }
+
+    /// The model has 64 bits and no modules.
+    private void warnOfOtherBuild() {
+        if (samples.stream().anyMatch(info -> info.text("arch_bits").equals("32")))
+            notes.add(
+                    Kind.INCOMPLETE_COPY.of(
+                            "Your server is a 32-bit build, and the model is not. Such a process cannot use more than 3 to 4 GB, whatever its machine has, so compare the peak with that."));
+        // Every Valkey 9.1 lists its Lua engine, and every Redis 8 its vector sets.
+        if (samples.stream()
+                .flatMap(info -> info.text("module").lines())
+                .anyMatch(line -> !line.matches("name=(lua|vectorset),.*")))
+            notes.add(
+                    Kind.INCOMPLETE_COPY.of(
+                            "Your server has modules, and the model has none. Their threads, indexes and times to load are not simulated, so check a sync on a copy of your data."));
     }
 
     private static double usedMemory(InfoSample info) {

@@ -42,7 +42,14 @@ final class InfoParser {
                 input.infos.add(
                         new ParsedInput.Info(line.prompt(), line.number(), new LinkedHashMap<>()));
             }
-            input.infos.getLast().fields().put(field.group(1), field.group(2).strip());
+            // Only `module` can occur twice in one reply.
+            input.infos
+                    .getLast()
+                    .fields()
+                    .merge(
+                            field.group(1),
+                            field.group(2).strip(),
+                            (first, next) -> first + "\n" + next);
             line.consume();
         }
     }

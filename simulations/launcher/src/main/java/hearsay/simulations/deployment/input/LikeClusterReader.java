@@ -110,7 +110,7 @@ public final class LikeClusterReader implements ClusterReader {
         version.ifPresent(reported ->
                 shown.put(
                         NodeOverrides.VERSION_DIRECTIVE,
-                        reported.isSimulatedLine() ? reported.nearest().id() : reported.server()));
+                        reported.isSimulated() ? reported.nearest().id() : reported.server()));
     }
 
     private static Model modelOf(

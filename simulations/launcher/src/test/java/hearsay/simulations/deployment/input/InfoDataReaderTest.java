@@ -401,6 +401,20 @@ class InfoDataReaderTest {
         assertThat(ScenarioRun.of(changed, 1).doubts().toString()).contains("3.0 GB per shard");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "arch_bits:32 | 32-bit",
+                "module:name=search,ver=80400\\nmodule:name=vectorset,ver=1 | has modules"
+            })
+    void build_that_the_model_lacks_is_named(String lines, String warning) throws IOException {
+        assertThat(notesOf(load(INFO + lines.replace("\\n", "\n") + "\n", "", Map.of())))
+                .contains(warning);
+        assertThat(notesOf(load(INFO + "module:name=lua,ver=1\n", "", Map.of())))
+                .doesNotContain(warning);
+    }
+
     private DataPlan read(String info) throws IOException {
         return dataOf(load(info, "", Map.of()));
     }

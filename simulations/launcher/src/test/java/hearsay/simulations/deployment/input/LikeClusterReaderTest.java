@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.gossip.member.Member;
+import hearsay.simulations.answer.Answer;
 import hearsay.simulations.fault.TargetSelector;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioFormatter;
+import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.world.World;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +22,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A scenario's world copies the topology of a real cluster")
 class LikeClusterReaderTest {
@@ -135,6 +139,31 @@ class LikeClusterReaderTest {
                         directory
                                 + "/scenario.conf: 2: like: only 2 of 3 nodes have a zone; expected one for machine"
                                 + " 10.0.0.3 too");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "8.8.0, redis-7.4, RDB version 14",
+        "9.0.0, redis-8.4, format of Redis 9.0.0 is unknown",
+        "7.0.15, redis-7.4, ''"
+    })
+    void change_of_version_from_a_stand_in_is_judged_by_the_snapshot_format(
+            String release, String next, String reason) throws IOException {
+        write("nodes.txt", NODES + "\n# Server\nredis_version:" + release + "\n");
+        Scenario scenario =
+                loadScenario(
+                        "like = nodes.txt",
+                        "lasts = 1s",
+                        "faults = [{ at = 0s, restart = any replica, version = %s }]"
+                                .formatted(next));
+
+        Answer answer = Answer.of(ScenarioRun.of(scenario, 1));
+
+        assertThat(answer.premises().toString())
+                .contains("a stand-in runs for your Redis " + release);
+        assertThat(answer.verdict().limits())
+                .hasSize(reason.isEmpty() ? 0 : 1)
+                .allMatch(limit -> limit.detail().contains(reason));
     }
 
     private Scenario loadScenario(String world, String... extraLines) throws IOException {

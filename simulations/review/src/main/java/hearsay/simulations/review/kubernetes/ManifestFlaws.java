@@ -2,9 +2,11 @@ package hearsay.simulations.review.kubernetes;
 
 import hearsay.simulations.deployment.Deployment;
 import hearsay.simulations.deployment.MonitorSettings;
+import hearsay.simulations.deployment.ReportedVersion;
 import hearsay.simulations.deployment.config.ConfigLine;
 import hearsay.simulations.deployment.config.ConfigRules;
 import hearsay.simulations.deployment.config.Configuration;
+import hearsay.simulations.deployment.config.DataLossBug;
 import hearsay.simulations.deployment.config.Flaw;
 import hearsay.simulations.deployment.config.Login;
 import hearsay.simulations.review.manifest.FailoverRequest;
@@ -26,6 +28,13 @@ record ManifestFlaws(Manifests manifests, List<Deployment> deployments) {
                 manifests.serverSets().stream().map(set -> set.server().orElseThrow()).toList();
         List<ServerConfig> sentinels =
                 manifests.statefulSets().stream().flatMap(set -> set.sentinel().stream()).toList();
+        for (var set : manifests.serverSets()) {
+            ServerSpec server = set.server().orElseThrow();
+            flaws.addAll(
+                    DataLossBug.find(
+                            List.of(server.config().configuration()),
+                            server.image().version().map(ReportedVersion::release)));
+        }
         int podCount = manifests.statefulSets().stream().mapToInt(set -> set.pods().size()).sum();
         if (podCount < 2) return flaws;
         var rules =

@@ -10,6 +10,7 @@ import hearsay.simulations.deployment.Notices;
 import hearsay.simulations.deployment.ReportedVersion;
 import hearsay.simulations.review.analysis.ColocationCheck;
 import hearsay.simulations.review.analysis.Failure;
+import hearsay.simulations.review.analysis.GroupOverlap;
 import hearsay.simulations.review.analysis.HealthCheck;
 import hearsay.simulations.review.analysis.Impact;
 import hearsay.simulations.review.analysis.StopCheck;
@@ -47,6 +48,7 @@ public final class Reviewer {
                         isIncomplete ? ReviewEffort.RULES_ONLY.on(effort.servers()) : effort,
                         progress);
         reviewer.notices.addAll(inventory.notices());
+        GroupOverlap.check(inventory.deployments(), reviewer.notices);
         List<ReviewAnswer> answers = new ArrayList<>();
         for (Deployment deployment : inventory.deployments())
             reviewer.answer(deployment.sorted()).ifPresent(answers::add);
@@ -90,6 +92,12 @@ public final class Reviewer {
                     ids -> Impact.of(deployment, ids).isFatal(),
                     notices);
         if (!effort.servers().isEmpty()) checkServers(deployment);
+        else
+            deployment
+                    .version()
+                    .filter(version -> !version.isSimulated())
+                    .ifPresent(version ->
+                            notices.assumption("The model is that of %s.", version.describe()));
         Survey survey = new Surveyor(effort, notices, progress).survey(deployment);
         return Optional.of(
                 switch (query) {

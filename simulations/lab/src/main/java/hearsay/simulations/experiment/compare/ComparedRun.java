@@ -1,0 +1,68 @@
+package hearsay.simulations.experiment.compare;
+
+import hearsay.simulations.answer.Harm;
+import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.check.MetricId;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.timeline.Change;
+import hearsay.simulations.timeline.State;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/// A run, with the troubles that the model and a binary should have equally often.
+///
+/// @param states see [#statesOf]
+record ComparedRun(SeedResult result, List<String> states) {
+    static final String LOST_WRITES = "writes are lost";
+
+    /// The troubles of which a real server's log tells as surely as the model's events.
+    private static final Set<State> REACHED =
+            EnumSet.of(
+                    State.SYNCING, State.REFUSING, State.SAVE_FAILING, State.CONVICTS, State.TILT);
+
+    private static final Set<State> LASTING =
+            EnumSet.of(State.DOWN, State.LINK_DOWN, State.REFUSING);
+
+    /// A state that is younger at the end may be about to pass.
+    private static final long LASTING_NANOS = 1_500_000_000;
+
+    /// Names the states that the timeline has reached, and those in which it ends.
+    static List<String> statesOf(RunResult run) {
+        long end = run.shards().healedNanos() - 1;
+        List<String> states = new ArrayList<>();
+        for (Change change : run.timeline().duringScenario()) {
+            // A server that exits at once may log its failed write or not.
+            if (REACHED.contains(change.state()) && change.untilNanos() > change.nanos())
+                states.add(change.state().keyword());
+            if (LASTING.contains(change.state())
+                    && change.isActiveAt(end)
+                    && change.nanos() < end - LASTING_NANOS)
+                states.add(change.state().keyword() + " at the end");
+        }
+        return states.stream().distinct().toList();
+    }
+
+    List<String> traits() {
+        List<String> traits = new ArrayList<>(states);
+        for (var verdict : result.failedVerdicts())
+            traits.add(
+                    verdict.invariant().name()
+                            + (verdict instanceof InvariantResult.Violated
+                                    ? " is violated"
+                                    : " is undecided"));
+        if (result.isInconclusive()) traits.add("inconclusive");
+        if (MetricId.LOST_WRITES.find(result.metrics()).orElse(0) > 0) traits.add(LOST_WRITES);
+        result.runSummary().stream()
+                .flatMap(summary -> summary.harms().stream())
+                .map(Harm::kind)
+                .filter(kind -> kind.isSerious() && kind != Harm.Kind.LOST_WRITES)
+                .forEach(kind -> traits.add(kind.label().toLowerCase(Locale.ROOT)));
+        for (int count = 1; count <= MetricId.FAILOVERS.find(result.metrics()).orElse(0); count++)
+            traits.add(count == 1 ? "a failover" : count + " or more failovers");
+        return traits;
+    }
+}

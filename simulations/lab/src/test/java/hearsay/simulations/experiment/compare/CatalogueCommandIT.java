@@ -1,0 +1,33 @@
+package hearsay.simulations.experiment.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.tiers.ComputeOnly;
+import hearsay.tiers.ExternalTools;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+/// A short version of the comparison in docs/results/real-servers.md.
+@ComputeOnly
+@Timeout(900)
+class CatalogueCommandIT {
+    @ParameterizedTest
+    @ValueSource(strings = {"redis-7.2", "valkey-9.1"})
+    void exact_model_is_not_safer_than_its_binary(String version) {
+        var unused = ExternalTools.require("cc");
+        var output = new StringWriter();
+        var writer = new PrintWriter(output, true);
+        String server = ExternalTools.requireServer(version).toString();
+
+        new CommandLine(new CatalogueCommand())
+                .setOut(writer)
+                .setErr(writer)
+                .execute("--draw", "8", "--seeds", "3", "--seed", "1", "--server", server);
+
+        assertThat(output.toString()).contains("0 are refused. In 0, the simulation is safer");
+    }
+}
