@@ -92,7 +92,7 @@ final class LongerRun {
     }
 
     private static boolean isMemoryRising(SeedResult run) {
-        return MetricId.RISING_MEMORY.find(run.metrics()).orElse(0) > 0;
+        return read(MetricId.RISING_MEMORY, run).low() > 0;
     }
 
     private static boolean isRecoveryOpen(SeedResult run) {

@@ -13,6 +13,9 @@ public enum Library {
     REDIS_PY("redis-py", "7.4", Mode.POOLED),
     REDIS_PY_8("redis-py", "8.1", Mode.POOLED);
 
+    /// The sleep of redis-py's cluster client after CLUSTERDOWN. It has no other.
+    static final long CLUSTER_DOWN_MILLIS = 250;
+
     private final String title;
     private final String release;
     private final Mode mode;
@@ -74,5 +77,15 @@ public enum Library {
     /// redis-py have no such limit, so they get the `retryDelayOnFailover` of ioredis.
     long refreshGapMillis() {
         return this == LETTUCE ? 5_000 : 100;
+    }
+
+    /// Returns the pause of redis-py's `ExponentialWithJitterBackoff`, with the base and the cap of
+    /// each release.
+    long backoffMillis(int failures, double jitter) {
+        boolean isNewer = this == REDIS_PY_8;
+        return (long)
+                Math.min(
+                        isNewer ? 1_000 : 10_000,
+                        jitter * Math.scalb(isNewer ? 10.0 : 1_000.0, failures));
     }
 }

@@ -3,6 +3,7 @@ package hearsay.simulations.workload;
 import hearsay.simulations.fault.Quantities;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// A client library, and those of its settings that decide whether a service recovers.
 ///
@@ -38,5 +39,20 @@ public record LibraryOptions(
 
     LibraryOptions withPoolSize(int size) {
         return new LibraryOptions(kind, attempts, size, offlineQueue, refresh, adaptiveRefresh);
+    }
+
+    /// Returns the longest time that one call can take, unless it waits for the pool.
+    Duration timeLimit(Duration timeout) {
+        if (attempts == 1) return timeout;
+        long pauses =
+                kind == Library.JEDIS
+                        ? timeout.toMillis()
+                        : IntStream.range(1, attempts)
+                                .mapToLong(count ->
+                                        Math.max(
+                                                Library.CLUSTER_DOWN_MILLIS,
+                                                kind.backoffMillis(count, 1)))
+                                .sum();
+        return timeout.multipliedBy(attempts).plusMillis(pauses);
     }
 }

@@ -1,15 +1,11 @@
 package hearsay.simulations.workload;
 
-import java.time.Duration;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /// Decides whether a pooled library repeats one call by itself, and after which pause.
 ///
 /// Sources: `ClusterCommandExecutor` of Jedis, and `RedisCluster` and `Retry` of redis-py.
 final class LibraryRetries {
-    /// The sleep of redis-py's cluster client after CLUSTERDOWN. It has no other.
-    private static final long CLUSTER_DOWN_MILLIS = 250;
 
     /// @param refreshes whether the library first asks for the slots
     /// @param keepsConnection whether the call keeps its place in the pool meanwhile
@@ -27,21 +23,6 @@ final class LibraryRetries {
         startNanos = context.loop().nanoTime();
     }
 
-    /// Returns the longest time that one call can take, unless it waits for the pool.
-    static Duration timeLimit(LibraryOptions options, Duration timeout) {
-        if (options.attempts() == 1) return timeout;
-        long pauses =
-                options.kind() == Library.JEDIS
-                        ? timeout.toMillis()
-                        : IntStream.range(1, options.attempts())
-                                .mapToLong(count ->
-                                        Math.max(
-                                                CLUSTER_DOWN_MILLIS,
-                                                backoffMillis(options.kind(), count, 1)))
-                                .sum();
-        return timeout.multipliedBy(options.attempts()).plusMillis(pauses);
-    }
-
     /// A timeout counts as a failed connection.
     Optional<Pause> afterFailedConnection() {
         if (!countFailure()) return Optional.empty();
@@ -56,7 +37,8 @@ final class LibraryRetries {
                 context.library().isRedisPy() && code.equals(isCluster ? "CLUSTERDOWN" : "LOADING");
         if (!isRepeated || !countFailure()) return Optional.empty();
         return Optional.of(
-                new Pause(isCluster ? CLUSTER_DOWN_MILLIS : drawBackoff(), isCluster, false));
+                new Pause(
+                        isCluster ? Library.CLUSTER_DOWN_MILLIS : drawBackoff(), isCluster, false));
     }
 
     private boolean countFailure() {
@@ -79,15 +61,6 @@ final class LibraryRetries {
     }
 
     private long drawBackoff() {
-        return backoffMillis(context.library(), failures, context.rng().nextDouble());
-    }
-
-    /// `ExponentialWithJitterBackoff`, with the base and the cap of each release.
-    private static long backoffMillis(Library library, int failures, double jitter) {
-        boolean isNewer = library == Library.REDIS_PY_8;
-        return (long)
-                Math.min(
-                        isNewer ? 1_000 : 10_000,
-                        jitter * Math.scalb(isNewer ? 10.0 : 1_000.0, failures));
+        return context.library().backoffMillis(failures, context.rng().nextDouble());
     }
 }

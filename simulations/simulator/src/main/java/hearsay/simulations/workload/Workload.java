@@ -158,10 +158,7 @@ public record Workload(
     /// Returns for how long the application waits for a request, with its retries and its WAIT.
     public long timeLimitNanos() {
         Duration call =
-                connection
-                        .library()
-                        .map(library -> LibraryRetries.timeLimit(library, timeout))
-                        .orElse(timeout);
+                connection.library().map(library -> library.timeLimit(timeout)).orElse(timeout);
         long nanos = retry.map(each -> each.totalNanos(call)).orElse(timeout.toNanos());
         // The cap leaves room to add a due time.
         return Math.min(nanos, Long.MAX_VALUE / 4) + (waitReplicas > 0 ? waitTimeout.toNanos() : 0);
