@@ -47,7 +47,8 @@ class SettingPrecedenceTest {
                 .containsEntry("timeout", "7s");
         assertThat(study.world().directives()).containsEntry("save", "900 1");
         assertThat(study.world().originOf("save")).isEqualTo(Origin.COPY);
-        assertThat(subjects(study, Kind.UNLIKE_COPY)).containsExactly("version");
+        assertThat(subjects(study, Kind.UNLIKE_COPY))
+                .containsExactly("a stand-in runs for your Redis 8.8.0");
     }
 
     @Test
