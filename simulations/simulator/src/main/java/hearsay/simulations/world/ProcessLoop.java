@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 /// The event loop of a modelled process. Like that of Redis, it does not run while the process is
 /// paused, or waits for its disk or for the target of a MIGRATE.
 ///
-/// The two differ in what comes next. A signal interrupts `epoll_wait`, so a resumed process runs
-/// its timers before it reads its sockets. After a call to the disk, the sockets come first.
+/// These differ in what comes next. A signal interrupts `epoll_wait`, and a MIGRATE runs after it,
+/// so the process then runs its timers before it reads its sockets. After a call to the disk, the
+/// sockets come first.
 final class ProcessLoop<M> implements ProcessDisk.Caller {
     private static final long FIRST_CRON_NANOS = 1_000_000;
 
@@ -140,7 +141,7 @@ final class ProcessLoop<M> implements ProcessDisk.Caller {
         var pending = done.toCompletableFuture();
         block();
         // The turn that completes the call ends first.
-        var unused = pending.thenRun(() -> eventQueue.after(0, this::unblock));
+        var unused = pending.thenRun(() -> eventQueue.after(0, this::unblockAfterCommand));
         pollUntil(pending, checkTimeout);
     }
 
@@ -172,6 +173,11 @@ final class ProcessLoop<M> implements ProcessDisk.Caller {
         if (isPaused) return;
         proceed();
         if (!overdue.isEmpty()) eventQueue.after(0, this::runOverdue);
+    }
+
+    private void unblockAfterCommand() {
+        unblock();
+        if (!isStopped) runOverdue();
     }
 
     private void stop() {

@@ -91,7 +91,8 @@ class OneJudgeIT {
             expected.putAll(boundsAround(id, reading));
         }
 
-        List<Object> arguments = new ArrayList<>(List.of(file));
+        // A second run would measure the availability again, with other arrivals.
+        List<Object> arguments = new ArrayList<>(List.of(file, "--second-runs=0"));
         expected.keySet().forEach(bound -> arguments.add("--limit=" + bound));
         var limits =
                 CommandOutput.of(new SimCommand(), arguments.toArray())

@@ -165,13 +165,14 @@ class CopiedSettingsIT {
                             .filter(doubt -> doubt.kind() == Kind.UNLIKE_COPY)
                             .map(Doubt::subject)
                             .toList();
+            boolean isStandIn =
+                    differences.stream().anyMatch(subject -> subject.startsWith("a stand-in"));
             String notes = world.doubts().stream().map(Doubt::text).toList().toString();
             original.forEach((alias, value) -> {
                 String name = StockConfig.canonicalName(alias);
                 if (name.matches(IDENTITY)) return;
                 // A file does not show the directives that only a newer release has.
-                if (!copy.containsKey(alias)
-                        && (notes.contains(alias) || differences.contains("version")))
+                if (!copy.containsKey(alias) && (notes.contains(alias) || isStandIn))
                     lackingCount++;
                 else if (value.equals(copy.get(alias))) equalCount++;
                 else if (differences.contains(name)) named.merge(name, 1, Integer::sum);
