@@ -39,7 +39,11 @@ public enum MessageType {
     /// The first bytes of a snapshot.
     SNAPSHOT,
     /// The last bytes of a snapshot, which follow all its keys.
-    SNAPSHOT_END;
+    SNAPSHOT_END,
+    /// MIGRATE sends keys to its target.
+    RESTORE,
+    /// One side of an atomic slot migration asks for the next phase, or announces it.
+    SYNCSLOTS;
 
     public static MessageType of(BusMessage.Type type) {
         return values()[type.code()];
@@ -53,6 +57,10 @@ public enum MessageType {
                         type.name().equals(name)
                                 || (type.isOfBus() && type.toBusType().name().equals(name)))
                 .findFirst();
+    }
+
+    public static boolean isKeyword(String text) {
+        return Stream.of(values()).anyMatch(type -> type.keyword().equals(text));
     }
 
     public String keyword() {
@@ -73,7 +81,7 @@ public enum MessageType {
     }
 
     public boolean occursIn(Topology.Kind topology) {
-        if (isOfBus()) return topology == Topology.Kind.CLUSTER;
+        if (isOfBus() || this == SYNCSLOTS) return topology == Topology.Kind.CLUSTER;
         return !isOfSentinel() || topology == Topology.Kind.SENTINEL;
     }
 

@@ -53,6 +53,11 @@ public sealed interface When {
                 throw new IllegalArgumentException("times must be at least 1, but was " + times);
             ArgumentChecks.requireNonNegative("from", from);
         }
+
+        /// Returns whether the trigger is the sending of a message.
+        public boolean isMessage() {
+            return MessageType.isKeyword(event);
+        }
     }
 
     /// Returns this schedule shifted later by the given duration.

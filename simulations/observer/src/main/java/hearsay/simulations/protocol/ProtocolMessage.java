@@ -1,5 +1,6 @@
 package hearsay.simulations.protocol;
 
+import java.util.ArrayList;
 import hearsay.gossip.bus.BusMessage;
 import hearsay.gossip.bus.GossipEntry;
 import hearsay.gossip.bus.Header;
@@ -31,6 +32,13 @@ public record ProtocolMessage(MessageType type, Map<String, String> fields) {
                             + "){2,5})");
     private static final Pattern DOWN_REPLY =
             Pattern.compile("\\*3\r\n:([01])" + ARGUMENT + "\r\n:(\\d+)\r");
+    private static final Pattern RESTORE =
+            Pattern.compile("\\$(?:7\r\nRESTORE|14\r\nRESTORE-ASKING)\r\n");
+
+    /// Leaves out the acknowledgements, the settings, and what a master tells only its replicas.
+    private static final Pattern SYNCSLOTS =
+            Pattern.compile("(?i)\r\nSYNCSLOTS\r\n\\$\\d+\r\n(?!ACK|CAPA|CONF|FINISH)([\\w-]+)\r");
+
     private static final int HELLO_FIELD_COUNT = 8;
     private static final int LIGHT_FLAG = 0x8000;
     private static final int LIGHT_TYPE_OFFSET = 12;
@@ -57,7 +65,8 @@ public record ProtocolMessage(MessageType type, Map<String, String> fields) {
                     case CONTINUE -> "replication-id";
                     case REPL_ACK -> "offset";
                     case SNAPSHOT -> "diskless";
-                    case DUAL_CHANNEL, SNAPSHOT_END -> "";
+                    case SYNCSLOTS -> "subcommand";
+                    case DUAL_CHANNEL, SNAPSHOT_END, RESTORE -> "";
                 };
         return List.of((names + " connection held").strip().split(" "));
     }
@@ -157,16 +166,25 @@ public record ProtocolMessage(MessageType type, Map<String, String> fields) {
     ///
     /// @param isOutbound whether the writer has opened the connection
     public static List<ProtocolMessage> findIn(String text, boolean isOutbound) {
-        if (isOutbound)
-            return COMMAND.matcher(text)
+        List<ProtocolMessage> found = new ArrayList<>();
+        if (isOutbound) {
+            COMMAND.matcher(text)
                     .results()
-                    .flatMap(match ->
-                            Stream.ofNullable(
-                                    ofCommand(
-                                            (match.group(1) + match.group(2))
-                                                    .split("\r\n\\$\\d+\r\n", -1))))
-                    .toList();
-        return DOWN_REPLY.matcher(text).results().map(ProtocolMessage::ofDownReply).toList();
+                    .map(match -> (match.group(1) + match.group(2)).split("\r\n\\$\\d+\r\n", -1))
+                    .flatMap(words -> Stream.ofNullable(ofCommand(words)))
+                    .forEach(found::add);
+            if (RESTORE.matcher(text).find()) found.add(create(MessageType.RESTORE));
+        } else {
+            DOWN_REPLY.matcher(text).results().forEach(reply -> found.add(ofDownReply(reply)));
+        }
+        SYNCSLOTS
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1).toLowerCase(Locale.ROOT))
+                // The target of a migration repeats ESTABLISH to its replicas.
+                .filter(name -> isOutbound || !name.equals("establish"))
+                .forEach(name -> found.add(create(MessageType.SYNCSLOTS, name)));
+        return found;
     }
 
     private static ProtocolMessage ofDownReply(MatchResult reply) {

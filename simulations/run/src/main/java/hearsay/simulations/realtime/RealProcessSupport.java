@@ -116,6 +116,7 @@ public final class RealProcessSupport {
                                 && VIRTUAL_ONLY.matcher(order.command()).find()))
             unsupported.add("commands with IP addresses");
         if (!scenario.programs().isEmpty()) unsupported.add("workers that run user code");
+        if (scenario.waitsForMessages()) unsupported.add("a fault that a message triggers");
         if (scenario.silencesEvents())
             unsupported.add("a 'never' of an event together with a raised loglevel");
         if (!scenario.expectations().requirements().isEmpty())

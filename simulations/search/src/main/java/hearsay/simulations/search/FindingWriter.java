@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 /// Shrinks a run that has a symptom, and writes it to a folder that a maintainer can use.
 final class FindingWriter {
 
-    private static final int MAX_ATTEMPTS = 40;
+    private static final int MAX_ATTEMPTS = 80;
     private static final int MAX_NAME_LENGTH = 60;
 
     private static final Invariant RESPONSIVENESS =
@@ -67,16 +67,16 @@ final class FindingWriter {
             throws IOException {
         long seed = found.seed().orElseThrow();
         Predicate<Scenario> shows =
-                candidate -> Symptom.of(candidate.withSeed(seed)).equals(Optional.of(symptom));
-        var shrinker =
-                new Shrinker(
-                        candidate -> !isOver.getAsBoolean() && shows.test(candidate),
-                        step -> {},
-                        MAX_ATTEMPTS);
+                candidate ->
+                        !isOver.getAsBoolean()
+                                && Symptom.of(candidate).equals(Optional.of(symptom));
         // Fixed times and ports are easier to read, and to shrink, than events and roles.
         Scenario resolved = found.with(found.workloads(), record(found, seed).injectedFaults());
-        Scenario smallest = shrinker.shrink(shows.test(resolved) ? resolved : found).withSeed(seed);
-        RunResult result = record(smallest, seed);
+        Scenario shrunk =
+                new Shrinker(shows, step -> {}, MAX_ATTEMPTS)
+                        .shrink(shows.test(resolved) ? resolved : found);
+        Scenario smallest = FindingSteps.of(shrunk, symptom, shows);
+        RunResult result = record(smallest, smallest.seed().orElseThrow());
         Optional<InvariantResult.Violated> violation = Symptom.violationIn(result.verdicts());
         // A machine that stalls makes a turn look endless.
         if (violation.isEmpty()) return Optional.empty();
@@ -87,7 +87,13 @@ final class FindingWriter {
                         ? commandFor("sim", folder.resolve("story.conf"))
                         : commandFor("replay", folder);
         new SavedPage(folder.resolve("run.html")).write(new RunData(result, replay));
-        Files.writeString(folder.resolve("finding.txt"), describe(result, violation.get(), replay));
+        Files.writeString(
+                folder.resolve("finding.txt"),
+                describe(result, violation.get(), replay)
+                        + "As a protocol test: %s%n"
+                                .formatted(
+                                        commandFor(
+                                                "check protocol", folder.resolve("story.conf"))));
         return Optional.of(smallest);
     }
 

@@ -167,6 +167,7 @@ final class Journal {
                 .put("pods", setting.hasPods())
                 .put("clients", setting.hasClients())
                 .put("directives", setting.directives())
+                .put("plain", setting.isPlain())
                 .put("seed", trial.seed())
                 .put("steps", trial.steps().stream().map(Journal::toJson).toList());
     }
@@ -179,7 +180,8 @@ final class Journal {
                 .put("node", step.node())
                 .put("other", step.other())
                 .put("millis", step.millis())
-                .put("variant", step.variant());
+                .put("variant", step.variant())
+                .put("held", step.held());
     }
 
     private static Trial parseTrial(Config json) {
@@ -192,8 +194,9 @@ final class Journal {
                         json.getBoolean("pods"),
                         json.getBoolean("clients"),
                         json.getStringList("directives").stream()
-                                .map(text -> requireForm(text, "[a-z-]+ = \\w+"))
-                                .toList()),
+                                .map(text -> requireForm(text, "[a-z-]+ = \\w[\\w -]*"))
+                                .toList(),
+                        json.hasPath("plain") && json.getBoolean("plain")),
                 json.getConfigList("steps").stream().map(Journal::parseStep).toList(),
                 json.getLong("seed"));
     }
@@ -206,7 +209,8 @@ final class Journal {
                 json.getInt("node"),
                 json.getInt("other"),
                 json.getInt("millis"),
-                json.getInt("variant"));
+                json.getInt("variant"),
+                json.hasPath("held") ? requireForm(json.getString("held"), "[a-z-]*") : "");
     }
 
     /// These texts become part of a scenario, in which anything more could name a program.

@@ -1,5 +1,8 @@
 package hearsay.simulations.search;
 
+import hearsay.simulations.binary.ServerProgram;
+import hearsay.node.version.ServerVersion;
+import hearsay.gossip.version.Release;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.check.Invariant;
@@ -149,7 +152,14 @@ final class Search implements Exploration {
         if (!repeats.isEmpty()) return Optional.of(start(repeats.remove()));
         if (trialCount >= plan.maxRuns()) return Optional.empty();
         trialCount++;
-        return Optional.of(start(new Run(generator.draw(), Optional.empty())));
+        return Optional.of(start(new Run(generator.draw(releases()), Optional.empty())));
+    }
+
+    private List<Release> releases() {
+        return servers.initial().stream()
+                .map(program ->
+                        program.map(ServerProgram::release).orElse(ServerVersion.DEFAULT.release()))
+                .toList();
     }
 
     private Probe start(Run run) {

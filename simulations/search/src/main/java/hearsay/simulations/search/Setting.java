@@ -1,5 +1,6 @@
 package hearsay.simulations.search;
 
+import hearsay.gossip.routing.HashSlot;
 import hearsay.gossip.model.Slot;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,11 +9,12 @@ import java.util.stream.Stream;
 
 /// The world of a trial.
 ///
-/// @param masters 0 for one master under three Sentinels
+/// @param masters 0 for one master without a cluster
 /// @param replicas of each master
 /// @param hasSpare whether the cluster has a master without slots
 /// @param hasPods whether the nodes are pods, which return with a new address
 /// @param directives lines of `redis-conf`
+/// @param isPlain whether that one master lacks the three Sentinels
 record Setting(
         int masters,
         int replicas,
@@ -20,7 +22,8 @@ record Setting(
         int timeoutMillis,
         boolean hasPods,
         boolean hasClients,
-        List<String> directives) {
+        List<String> directives,
+        boolean isPlain) {
 
     static final int FIRST_PORT = 7000;
     static final int FIRST_SENTINEL_PORT = 26379;
@@ -29,8 +32,10 @@ record Setting(
     /// The slots of the last of several masters. They are few, so that moving them all is quick.
     static final String SMALL_SHARD = "16381-16383";
 
-    /// The first of these has the key that clients write most.
-    static final String BUSY_SLOTS = "14356-14357";
+    /// The slot of the key that clients write most.
+    static final int BUSY_SLOT = 14356;
+
+    static final String BUSY_SLOTS = BUSY_SLOT + "-" + (BUSY_SLOT + 1);
 
     /// Only with this directive must a replica replace its master, however long faults delay that.
     static final String ALWAYS_ELIGIBLE = "cluster-replica-validity-factor = 0";
@@ -42,6 +47,31 @@ record Setting(
                     "cluster-migration-barrier = 0",
                     "appendonly = yes");
 
+    Setting(
+            int masters,
+            int replicas,
+            boolean hasSpare,
+            int timeoutMillis,
+            boolean hasPods,
+            boolean hasClients,
+            List<String> directives) {
+        this(masters, replicas, hasSpare, timeoutMillis, hasPods, hasClients, directives, false);
+    }
+
+    /// Draws a master with replicas, which only an operator reconfigures.
+    static Setting drawPlain(RandomGenerator random) {
+        return new Setting(
+                0,
+                random.nextInt(4) == 0 ? 3 : 2,
+                false,
+                1000,
+                false,
+                false,
+                random.nextInt(4) == 0 ? List.of("appendonly = yes") : List.of(),
+                true);
+    }
+
+    /// Draws a cluster or a Sentinel group.
     static Setting draw(RandomGenerator random) {
         int timeoutMillis = List.of(1000, 1000, 2000, 3000).get(random.nextInt(4));
         boolean hasClients = random.nextInt(4) == 0;
@@ -72,7 +102,33 @@ record Setting(
     }
 
     Setting withClients() {
-        return new Setting(masters, replicas, hasSpare, timeoutMillis, hasPods, true, directives);
+        return new Setting(
+                masters, replicas, hasSpare, timeoutMillis, hasPods, true, directives, isPlain);
+    }
+
+    Setting withoutPods() {
+        return new Setting(
+                masters, replicas, hasSpare, timeoutMillis, false, hasClients, directives, isPlain);
+    }
+
+    Setting withDirectives(List<String> lines) {
+        return new Setting(
+                masters, replicas, hasSpare, timeoutMillis, hasPods, hasClients, lines, isPlain);
+    }
+
+    boolean hasSentinels() {
+        return !isCluster() && !isPlain;
+    }
+
+    boolean hasDatabases() {
+        return !isCluster() || directives.contains(DataDirectives.CLUSTER_DATABASES);
+    }
+
+    /// Returns a hash tag whose keys are in a slot.
+    static String tagOf(int slot) {
+        int number = 0;
+        while (HashSlot.of(Integer.toString(number)) != slot) number++;
+        return Integer.toString(number);
     }
 
     boolean isCluster() {
@@ -97,12 +153,6 @@ record Setting(
 
     /// Returns the `world` and `workloads` of a scenario.
     String toScenarioText() {
-        String topology =
-                isCluster()
-                        ? "masters = %s, replicas = %s, node-timeout = %sms"
-                                .formatted(masters, replicas, timeoutMillis)
-                        : "masters = 1, replicas = %s, sentinels { count = %s, down-after = %sms, failover-timeout = 6s }"
-                                .formatted(replicas, SENTINELS, timeoutMillis);
         var nodes = new ArrayList<String>();
         if (masters > 1)
             nodes.add("%s { slots = %s }".formatted(FIRST_PORT + masters - 1, SMALL_SHARD));
@@ -113,19 +163,31 @@ record Setting(
           %s
           %s
           %s
-          redis-conf { repl-diskless-sync-delay = 0, repl-timeout = 15, %s }
+          redis-conf { %s repl-timeout = 15, %s }
         }
         workloads = [%s]
         """
                 .formatted(
-                        topology,
+                        topologyText(),
                         nodes.isEmpty() ? "" : "nodes { %s }".formatted(String.join(", ", nodes)),
                         hasPods
                                 ? "kubernetes { pod-management = parallel, start-delay = 1s, grace-period = 5s, address = new }"
                                 : "",
+                        directives.contains(DataDirectives.SYNC_DELAY)
+                                ? ""
+                                : "repl-diskless-sync-delay = 0,",
                         String.join(", ", directives),
                         hasClients
                                 ? "{ kind = counters, rate = 10, clients = 2, keys = 20, distribution = zipf 1.1 }"
                                 : "");
+    }
+
+    private String topologyText() {
+        if (isCluster())
+            return "masters = %s, replicas = %s, node-timeout = %sms"
+                    .formatted(masters, replicas, timeoutMillis);
+        if (isPlain) return "standalone = yes, replicas = " + replicas;
+        return "masters = 1, replicas = %s, sentinels { count = %s, down-after = %sms, failover-timeout = 6s }"
+                .formatted(replicas, SENTINELS, timeoutMillis);
     }
 }

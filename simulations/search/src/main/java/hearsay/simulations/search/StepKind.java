@@ -1,5 +1,9 @@
 package hearsay.simulations.search;
 
+import hearsay.simulations.fault.MessageType;
+import java.util.List;
+import java.util.stream.Stream;
+
 /// Something that an operator or a network does. Each keeps to what TCP allows: a link may be slow,
 /// held, cut or reset, but never loses or reorders a message.
 enum StepKind {
@@ -48,14 +52,61 @@ enum StepKind {
     SENTINEL_RESET(Scope.SENTINEL),
 
     /// REPLICAOF behind the Sentinels' back, which they must undo.
-    MISCONFIGURE_REPLICA(Scope.SENTINEL);
+    MISCONFIGURE_REPLICA(Scope.SENTINEL),
+
+    /// REPLICAOF NO ONE.
+    PROMOTE(Scope.CHOSEN),
+
+    /// REPLICAOF another node, which may be a replica.
+    REPARENT(Scope.CHOSEN),
+
+    /// BGSAVE or BGREWRITEAOF.
+    SAVE(Scope.PLAIN),
+
+    /// A write that only this node gets, if it is a master.
+    WRITE(Scope.CHOSEN),
+
+    /// Holds back a message that another step causes.
+    HOLD_MESSAGE(Scope.CHOSEN);
 
     private enum Scope {
         ANY,
         CLUSTER,
         PODS,
-        SENTINEL
+        SENTINEL,
+        PLAIN,
+
+        /// Is never drawn by itself, but chosen to fit other steps.
+        CHOSEN
     }
+
+    private static final List<MessageType> SYNC =
+            List.of(
+                    MessageType.PSYNC,
+                    MessageType.FULLRESYNC,
+                    MessageType.CONTINUE,
+                    MessageType.DUAL_CHANNEL,
+                    MessageType.SNAPSHOT,
+                    MessageType.SNAPSHOT_END,
+                    MessageType.REPL_ACK);
+    private static final List<MessageType> ELECTION =
+            List.of(
+                    MessageType.FAIL,
+                    MessageType.AUTH_REQ,
+                    MessageType.AUTH_ACK,
+                    MessageType.UPDATE);
+    private static final List<MessageType> HANDOVER =
+            List.of(
+                    MessageType.MFSTART,
+                    MessageType.PING,
+                    MessageType.AUTH_REQ,
+                    MessageType.AUTH_ACK);
+    private static final List<MessageType> SENTINEL_FAILOVER =
+            List.of(
+                    MessageType.LEADER_REQ,
+                    MessageType.LEADER_ACK,
+                    MessageType.REPLICAOF,
+                    MessageType.HELLO);
 
     private final Scope scope;
 
@@ -68,7 +119,9 @@ enum StepKind {
             case ANY -> true;
             case CLUSTER -> setting.isCluster();
             case PODS -> setting.hasPods();
-            case SENTINEL -> !setting.isCluster();
+            case SENTINEL -> setting.hasSentinels();
+            case PLAIN -> setting.isPlain();
+            case CHOSEN -> false;
         };
     }
 
@@ -89,8 +142,28 @@ enum StepKind {
             case REJOIN, SENTINEL_RESET -> "RESET";
             case MEET -> "MEET";
             case REPLICATE -> "REPLICATE";
-            case MISCONFIGURE_REPLICA -> "REPLICAOF";
+            case MISCONFIGURE_REPLICA, REPARENT -> "REPLICAOF";
+            case PROMOTE -> "REPLICAOF NO ONE";
+            case SAVE -> "save";
+            case WRITE -> "write";
+            case HOLD_MESSAGE -> "hold";
         };
+    }
+
+    /// Returns the types of the messages that such a step leads to.
+    List<MessageType> messages(Setting setting) {
+        if (movesSlots())
+            return List.of(
+                    MessageType.RESTORE,
+                    MessageType.SYNCSLOTS,
+                    MessageType.SYNCSLOTS,
+                    MessageType.PONG);
+        if (this == REPLICATE || this == REPARENT) return SYNC;
+        if (this == MEET || wipesNode())
+            return List.of(MessageType.MEET, MessageType.PONG, MessageType.PSYNC);
+        List<MessageType> failover =
+                setting.hasSentinels() ? SENTINEL_FAILOVER : this == FAILOVER ? HANDOVER : ELECTION;
+        return Stream.of(failover, failover, SYNC).flatMap(List::stream).toList();
     }
 
     /// Returns whether the node forgets the rest of the cluster, or its changes.
@@ -111,6 +184,11 @@ enum StepKind {
     /// it has keys of its own, and an open slot moves no key.
     boolean mayDiscardData(Setting setting) {
         return overridesProtocol(setting) && this != REPLICATE && this != OPEN_SLOT;
+    }
+
+    /// Returns whether the step only makes messages late.
+    boolean delays() {
+        return this == PAUSE || this == HOLD_LINK || this == HOLD_NODE || this == HOLD_MESSAGE;
     }
 
     boolean promotes() {

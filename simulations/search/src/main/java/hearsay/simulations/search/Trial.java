@@ -1,5 +1,10 @@
 package hearsay.simulations.search;
 
+import hearsay.simulations.check.Invariants;
+import hearsay.gossip.model.Slot;
+import java.util.function.Predicate;
+import java.util.LinkedHashSet;
+import java.time.Duration;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import java.util.ArrayList;
@@ -19,6 +24,9 @@ record Trial(Setting setting, List<Step> steps, long seed) {
     /// A forgotten node is ignored for 60 s, which is the longest timer of the protocol.
     private static final String SETTLE_TIME = "75s";
 
+    /// Plain servers have nothing to agree on, and need only the time for a few syncs.
+    private static final String PLAIN_SETTLE_TIME = "6s";
+
     /// The invariants that hold whatever an operator does.
     private static final List<String> ALWAYS =
             List.of(
@@ -26,7 +34,8 @@ record Trial(Setting setting, List<Step> steps, long seed) {
                     "members-agree",
                     "one-sentinel-vote-per-epoch",
                     "priority-0-never-promoted",
-                    "nothing-twice");
+                    "nothing-twice",
+                    "replicas-equal-master");
 
     private static final List<String> EPOCHS =
             List.of(
@@ -38,33 +47,77 @@ record Trial(Setting setting, List<Step> steps, long seed) {
                     "one-leader-per-epoch",
                     "tilt-does-nothing");
 
-    private static final List<String> DATA =
-            List.of("acknowledged-writes", "replicas-equal-master");
-
     Trial {
         steps = List.copyOf(steps);
     }
 
     /// Returns this trial on plain machines; empty if it has no pods, or needs them.
     Optional<Trial> withoutPods() {
-        if (!setting.hasPods()
-                || steps.stream().anyMatch(step -> step.kind() == StepKind.NEW_ADDRESS))
+        if (!setting.hasPods() || has(step -> step.kind() == StepKind.NEW_ADDRESS))
             return Optional.empty();
-        var plain =
-                new Setting(
-                        setting.masters(),
-                        setting.replicas(),
-                        setting.hasSpare(),
-                        setting.timeoutMillis(),
-                        false,
-                        setting.hasClients(),
-                        setting.directives());
-        return Optional.of(new Trial(plain, steps, seed));
+        return Optional.of(new Trial(setting.withoutPods(), steps, seed));
     }
 
-    /// Returns the scenario, with the invariants that the documentation promises for it.
+    /// Returns the scenario, with data of every kind and the invariants that the documentation
+    /// promises for it.
     Scenario toScenario() {
-        return toScenario("trial", SETTLE_TIME, Additions.NONE);
+        Scenario timed =
+                toScenario(
+                        "trial",
+                        setting.isPlain() ? PLAIN_SETTLE_TIME : SETTLE_TIME,
+                        Additions.NONE);
+        var invariants = new LinkedHashSet<>(timed.invariants());
+        // Whatever an operator discards, a replica that is in sync must have discarded too.
+        invariants.add(Invariants.EQUAL_REPLICAS.name());
+        Scenario steered =
+                ScenarioFile.read(
+                        "about = steps\n%s\nsteps = [%s]"
+                                .formatted(setting.toScenarioText(), dataSteps(timed.duration())),
+                        "trial.conf",
+                        new TreeMap<>(),
+                        /* isForRealServers= */ true);
+        return timed.withSteps(steered.expectations().steps())
+                .withInvariants(
+                        List.copyOf(invariants),
+                        invariants.stream().filter(Invariants::needsSettling).toList());
+    }
+
+    /// Writes the fixture to a slot that may move, and waits while the faults run.
+    private String dataSteps(Duration duration) {
+        int slot =
+                has(step -> step.kind() == StepKind.MOVE_A_SHARD)
+                        ? Slot.COUNT - 1
+                        : Setting.BUSY_SLOT;
+        String master = setting.isCluster() ? "master of slot " + slot : "" + Setting.FIRST_PORT;
+        // With fields that expire, Valkey 9.1.0 completes no dual-channel sync (valkey#4105).
+        String without =
+                setting.directives().contains(DataDirectives.DUAL_CHANNEL)
+                        ? ", without = \"HEXPIRE, HSETEX\""
+                        : "";
+        String text =
+                "{ write-fixture = %s, tag = %s%s }, { wait = %sms }"
+                        .formatted(master, Setting.tagOf(slot), without, duration.toMillis());
+        // MIGRATE sends the remaining time to live, so its delay postpones the expiry.
+        return movesKeysSafely()
+                ? text
+                        + ", { expect = fixture, node = %s, functions = no, ttl-drift = 10s, within = 1s }"
+                                .formatted(master)
+                : text;
+    }
+
+    /// Returns whether slots move once, and nothing can cause a failover that loses their keys.
+    private boolean movesKeysSafely() {
+        List<Step> others =
+                steps.stream()
+                        .filter(step -> step.kind() != StepKind.WRITE && !step.kind().movesSlots())
+                        .toList();
+        return steps.stream().filter(step -> step.kind().movesSlots()).count() == 1
+                && others.stream().allMatch(step -> step.kind().delays())
+                && others.stream().mapToInt(Step::millis).sum() < setting.timeoutMillis();
+    }
+
+    private boolean has(Predicate<Step> condition) {
+        return steps.stream().anyMatch(condition);
     }
 
     /// Further parts of a trial's scenario, as `--set` and a scenario's file take them.
@@ -104,23 +157,24 @@ record Trial(Setting setting, List<Step> steps, long seed) {
                                                 additions.faults.stream())
                                         .collect(Collectors.joining("\n")));
         Scenario scenario =
-                ScenarioFile.read(text, name + ".conf", new TreeMap<>(additions.settings));
+                ScenarioFile.read(
+                        text,
+                        name + ".conf",
+                        new TreeMap<>(additions.settings),
+                        /* isForRealServers= */ !DataDirectives.of(setting).isEmpty());
         var promised = new ArrayList<>(ALWAYS);
         long moveCount = steps.stream().filter(step -> step.kind().movesSlots()).count();
         long openCount = steps.stream().filter(step -> step.kind() == StepKind.OPEN_SLOT).count();
         // The target of a migration takes a new epoch without a vote.
-        if (moveCount == 0
-                && steps.stream().noneMatch(step -> step.kind().overridesProtocol(setting)))
+        if (moveCount == 0 && !has(step -> step.kind().overridesProtocol(setting)))
             promised.addAll(EPOCHS);
         // Operators who move a slot at the same time undo each other's SETSLOT.
-        if (moveCount + openCount <= 1
-                && steps.stream().noneMatch(step -> step.kind().mayDiscardData(setting)))
-            promised.addAll(DATA);
+        if (moveCount + openCount <= 1 && !has(step -> step.kind().mayDiscardData(setting)))
+            promised.add("acknowledged-writes");
         // Old files have forgotten the votes.
-        if (steps.stream().noneMatch(step -> step.kind() == StepKind.RESTORE))
-            promised.add("one-vote-per-epoch");
+        if (!has(step -> step.kind() == StepKind.RESTORE)) promised.add("one-vote-per-epoch");
         // A Sentinel that is reset while a node is down forgets that node.
-        if (steps.stream().noneMatch(step -> step.kind() == StepKind.SENTINEL_RESET))
+        if (!has(step -> step.kind() == StepKind.SENTINEL_RESET))
             promised.add("one-master-in-the-end");
         return scenario.with(scenario.invariants().stream().filter(promised::contains).toList())
                 .withSeed(seed);

@@ -1,5 +1,7 @@
 package hearsay.simulations.search;
 
+import hearsay.gossip.version.Release;
+import hearsay.simulations.fault.MessageType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -41,17 +43,75 @@ final class TrialGenerator {
         this.random = random;
     }
 
-    Trial draw() {
-        Setting setting = Setting.draw(random);
+    /// @param releases those of the servers, which decide the directives
+    Trial draw(List<Release> releases) {
+        Setting topology = random.nextBoolean() ? Setting.drawPlain(random) : Setting.draw(random);
+        Setting setting = DataDirectives.addTo(topology, releases, random);
         List<StepKind> kinds = drawKinds(setting);
+        if (setting.isPlain())
+            return new Trial(
+                    setting,
+                    new ReplicationWalk(setting, random).draw(kinds),
+                    random.nextInt(1, 1_000_000));
+        boolean holdsMessages = random.nextBoolean();
         var steps = new ArrayList<Step>();
-        for (int count = random.nextInt(2, 9); count > 0; count--)
-            steps.add(drawStep(pick(kinds), setting, steps));
+        for (int count = random.nextInt(2, 9); count > 0; count--) {
+            Step step = drawStep(pick(kinds), setting, steps);
+            steps.add(step);
+            if (holdsMessages && random.nextBoolean()) interrupt(step, kinds, setting, steps);
+        }
+        addWrites(setting, steps);
         int seed = random.nextInt(1, 1_000_000);
         // Only a workload shows that a change of the topology loses data.
         boolean needsClients =
                 steps.stream().anyMatch(step -> step.kind().changesTopology()) && seed % 2 == 0;
         return finish(needsClients ? setting.withClients() : setting, steps, seed);
+    }
+
+    /// Adds a hold of a message that a step leads to, a step at the moment of that message, or
+    /// both.
+    private void interrupt(Step cause, List<StepKind> kinds, Setting setting, List<Step> steps) {
+        MessageType type = pick(cause.kind().messages(setting));
+        int choice = random.nextInt(4);
+        if (choice > 0) {
+            Step hold = drawStep(StepKind.HOLD_MESSAGE, setting, List.of(cause));
+            boolean skipsSome = type == MessageType.SYNCSLOTS && random.nextInt(6) > 0;
+            // A fault causes no message before a timeout has expired.
+            int waitMillis = cause.kind().changesTopology() ? 0 : 2 * setting.timeoutMillis();
+            steps.add(
+                    new Step(
+                            hold.kind(),
+                            cause.atMillis() - 1,
+                            skipsSome ? type.keyword() : "",
+                            hold.node(),
+                            hold.other(),
+                            waitMillis + hold.millis(),
+                            hold.variant(),
+                            type.keyword()));
+        }
+        if (choice < 2)
+            steps.add(
+                    drawStep(pick(kinds), setting, List.of(cause))
+                            .at(cause.atMillis(), type.keyword()));
+    }
+
+    /// Adds a write to the nodes of some steps, just before or after them.
+    private void addWrites(Setting setting, List<Step> steps) {
+        for (Step step : List.copyOf(steps)) {
+            if (random.nextInt(3) > 0) continue;
+            int atMillis =
+                    step.atMillis()
+                            + (random.nextBoolean() ? -1 : 1) * drawMillis(1, FIRST_MILLIS / 2);
+            int type = random.nextInt(Step.WRITE_TYPES);
+            for (int node : List.of(step.node(), step.other()))
+                if (node < Setting.FIRST_SENTINEL_PORT)
+                    steps.add(
+                            Step.write(
+                                    atMillis,
+                                    node,
+                                    type,
+                                    setting.hasDatabases() && random.nextBoolean()));
+        }
     }
 
     /// Draws a trial of up to three steps on plain machines with clients. A third of the steps are
@@ -157,7 +217,7 @@ final class TrialGenerator {
     }
 
     private int anyNode(StepKind kind, Setting setting) {
-        return !setting.isCluster() && kind != StepKind.FAILOVER && random.nextBoolean()
+        return setting.hasSentinels() && kind != StepKind.FAILOVER && random.nextBoolean()
                 ? Setting.FIRST_SENTINEL_PORT + random.nextInt(Setting.SENTINELS)
                 : Setting.FIRST_PORT + random.nextInt(setting.nodeCount());
     }

@@ -1,18 +1,20 @@
 package hearsay.simulations.search;
 
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// The sorts of steps that a run needs for its symptom. It stands for the cause, which a search
-/// cannot see: two causes of one symptom usually need different steps.
+/// The sorts of steps and the [DataDirectives] that a run needs for its symptom. It stands for the
+/// cause, which a search cannot see: two causes of one symptom usually need different steps.
 ///
-/// @param actions sorted values of [StepKind#action]
+/// @param actions sorted values of [Step#actions], and directives
 record Trigger(List<String> actions) {
 
     static Trigger of(Trial trial) {
         return new Trigger(
-                trial.steps().stream()
-                        .map(step -> step.kind().action())
+                Stream.concat(
+                                trial.steps().stream().flatMap(Step::actions),
+                                DataDirectives.of(trial.setting()).stream())
                         .distinct()
                         .sorted()
                         .toList());
@@ -23,22 +25,32 @@ record Trigger(List<String> actions) {
     static Trial reduce(Trial trial, Predicate<Trial> hasSymptom) {
         Trial reduced = trial;
         for (String action : of(trial).actions()) {
-            var candidate =
-                    new Trial(
-                            reduced.setting(),
-                            reduced.steps().stream()
-                                    .filter(step -> !step.kind().action().equals(action))
-                                    .toList(),
-                            reduced.seed());
+            Trial candidate = without(action, reduced);
             if (hasSymptom.test(candidate)) reduced = candidate;
         }
         return reduced.equals(trial) ? trial : reduce(reduced, hasSymptom);
     }
 
+    private static Trial without(String action, Trial trial) {
+        Setting setting = trial.setting();
+        return new Trial(
+                setting.withDirectives(
+                        setting.directives().stream()
+                                .filter(line -> !line.equals(action))
+                                .toList()),
+                trial.steps().stream().flatMap(step -> step.without(action).stream()).toList(),
+                trial.seed());
+    }
+
     /// Tests whether this trigger suffices for a run that has another. Such a run may keep a step
-    /// only because its removal would change the timing.
+    /// only because its removal would change the timing, but it needs a held message for its order.
     boolean explains(Trigger other) {
-        return other.actions.containsAll(actions);
+        return other.actions.containsAll(actions) && holdsMessages() == other.holdsMessages();
+    }
+
+    private boolean holdsMessages() {
+        return actions.stream()
+                .anyMatch(action -> action.startsWith(StepKind.HOLD_MESSAGE.action()));
     }
 
     @Override

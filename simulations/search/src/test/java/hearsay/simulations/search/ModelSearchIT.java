@@ -51,7 +51,7 @@ class ModelSearchIT {
         var kinds = EnumSet.noneOf(StepKind.class);
 
         for (int i = 0; i < 150; i++) {
-            Trial trial = generator.draw();
+            Trial trial = generator.draw(List.of());
             assertThat(trial.toScenario().faults())
                     .hasSizeGreaterThanOrEqualTo(trial.steps().size());
             trial.steps().forEach(step -> kinds.add(step.kind()));
@@ -399,7 +399,7 @@ class ModelSearchIT {
                 new Journal.Line(
                         5,
                         1200,
-                        Optional.of(new TrialGenerator(new SplittableRandom(2)).draw()),
+                        Optional.of(new TrialGenerator(new SplittableRandom(2)).draw(List.of())),
                         Optional.of(new Symptom("whole-files", "N \"cannot\" start")));
 
         journal.append(line);

@@ -1,5 +1,6 @@
 package hearsay.simulations.runner;
 
+import java.util.Optional;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
@@ -31,7 +32,12 @@ public final class LocalExplorer implements Explorer {
     /// Returns the scenario of a probe, on the given servers.
     public static Scenario scenarioOf(Exploration.Probe probe, ServerPlan servers) {
         return RealServers.apply(
-                ScenarioFile.read(probe.scenarioText(), "trial.conf", new TreeMap<>()),
+                ScenarioFile.read(
+                        probe.scenarioText(),
+                        "trial.conf",
+                        new TreeMap<>(),
+                        /* isForRealServers= */ servers.initial().stream()
+                                .allMatch(Optional::isPresent)),
                 servers.initial());
     }
 

@@ -1,5 +1,6 @@
 package hearsay.simulations.scenario;
 
+import hearsay.simulations.fault.MessageType;
 import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.Quantities;
@@ -324,7 +325,7 @@ final class FaultReader {
 
     private Optional<When> readOn(ScenarioSection section) {
         String event = section.text("on", "");
-        if (!event.isEmpty() && !events.contains(event))
+        if (!event.isEmpty() && !events.contains(event) && !MessageType.isKeyword(event))
             section.errors()
                     .addUnknown(section.originOf("on"), "event", event, new TreeSet<>(events));
         Duration after = section.duration("after", Duration.ZERO);

@@ -1,5 +1,6 @@
 package hearsay.simulations.scenario;
 
+import hearsay.simulations.fault.When;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.fault.ArgumentChecks;
@@ -293,7 +294,7 @@ public record Scenario(
         return withExpectations(new Expectations(expectations.steps(), criteria));
     }
 
-    Scenario withSteps(List<Step> steps) {
+    public Scenario withSteps(List<Step> steps) {
         return withExpectations(new Expectations(steps, criteria()));
     }
 
@@ -377,10 +378,17 @@ public record Scenario(
                                                         "(?i).*config\\s+set\\s.*loglevel\\W+(warning|nothing).*"));
     }
 
+    /// Returns whether a message triggers one of the faults.
+    public boolean waitsForMessages() {
+        return faults.stream()
+                .anyMatch(each -> each.when() instanceof When.On on && on.isMessage());
+    }
+
     /// @throws BadStory if the scenario reads or holds messages that fast heartbeats do not send
     public void requireObservableMessages() {
         if (world.heartbeatMode() == HeartbeatMode.FAST
                 && (!expectations.findUnobservable(world, Observer.MODEL).isEmpty()
+                        || waitsForMessages()
                         || allFaults()
                                 .anyMatch(each -> each.fault() instanceof Fault.HoldMessages)))
             throw new BadStory(

@@ -1,5 +1,6 @@
 package hearsay.simulations.simulated;
 
+import hearsay.simulations.fault.MessageType;
 import hearsay.node.fault.ClientFaultRule;
 import hearsay.simulations.binary.LogVocabulary;
 import hearsay.simulations.eventlog.EventNames;
@@ -152,6 +153,16 @@ public final class SimulatedTestbed implements ScenarioTestbed {
     /// The simulator logs the start of a process as `start`, whereas real runs log `restart`.
     @Override
     public Runnable subscribe(String eventType, Consumer<Trigger> listener) {
+        if (MessageType.isKeyword(eventType))
+            return world.wiretap()
+                    .subscribe(message -> {
+                        if (message.name().equals(eventType))
+                            listener.accept(
+                                    new Trigger(
+                                            message.nanos(),
+                                            Integer.toString(message.node()),
+                                            Optional.empty()));
+                    });
         String type = eventType.equals(WorldEvent.RESTART) ? WorldEvent.START : eventType;
         var log = world.eventLog();
         return log.subscribe(type, entry -> listener.accept(entry.asTrigger(log.names())))::stop;

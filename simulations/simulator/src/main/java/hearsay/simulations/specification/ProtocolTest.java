@@ -68,12 +68,10 @@ public record ProtocolTest(String name, Scenario scenario) {
             try {
                 Scenario scenario = reader.apply(name);
                 scenario.requireObservableMessages();
-                if (scenario.expectations().steps().stream()
-                        .flatMap(Step::flatten)
-                        .noneMatch(Step::isCheck))
+                if (!checksSomething(scenario))
                     throw error(
                             name,
-                            "tests nothing; expected steps with an expect, a never or a reply");
+                            "tests nothing; expected steps with an expect, a never or a reply, or with an invariant that is switched on");
 
                 tests.add(new ProtocolTest(name, scenario));
             } catch (BadStory e) {
@@ -82,6 +80,14 @@ public record ProtocolTest(String name, Scenario scenario) {
         }
         if (!errors.isEmpty()) throw new BadStory(errors);
         return tests;
+    }
+
+    private static boolean checksSomething(Scenario scenario) {
+        return scenario.hasSteps()
+                && (!scenario.requiredInvariants().isEmpty()
+                        || scenario.expectations().steps().stream()
+                                .flatMap(Step::flatten)
+                                .anyMatch(Step::isCheck));
     }
 
     /// Returns the tests in a file, a directory or a part of the specification.

@@ -36,7 +36,11 @@ public enum MessageType {
     /// The first bytes of a snapshot.
     SNAPSHOT,
     /// The last bytes of a snapshot, which follow all its keys.
-    SNAPSHOT_END;
+    SNAPSHOT_END,
+    /// MIGRATE sends keys to its target.
+    RESTORE,
+    /// One side of an atomic slot migration asks for the next phase, or announces it.
+    SYNCSLOTS;
 
     String keyword() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
