@@ -70,3 +70,12 @@ start_three_masters() {
     "$client" --cluster create 127.0.0.1:740{0,1,2} --cluster-yes >/dev/null
     await replies state:ok 7400 cluster info
 }
+
+# start_two_masters [OPTION…]
+start_two_masters() {
+    for port in 7400 7401; do start $port "$@"; done
+    cli 7400 cluster addslotsrange 0 8191 >/dev/null
+    cli 7401 cluster addslotsrange 8192 16383 >/dev/null
+    cli 7400 cluster meet 127.0.0.1 7401 >/dev/null
+    for port in 7400 7401; do await replies state:ok $port cluster info; done
+}

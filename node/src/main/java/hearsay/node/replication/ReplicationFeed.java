@@ -1,5 +1,7 @@
 package hearsay.node.replication;
 
+import hearsay.node.server.Session;
+import hearsay.gossip.version.Difference;
 import hearsay.node.resp.Arguments;
 import hearsay.node.server.Propagation;
 import hearsay.node.server.Server;
@@ -16,6 +18,7 @@ final class ReplicationFeed implements Propagation.Sink {
     private final Replicas replicas;
     private final ReplicationStream stream;
     private final BooleanSupplier isMaster;
+    private final boolean ignoresImports;
     private boolean isListening;
 
     ReplicationFeed(Server server, Replicas replicas, BooleanSupplier isMaster) {
@@ -23,6 +26,13 @@ final class ReplicationFeed implements Propagation.Sink {
         this.replicas = replicas;
         this.isMaster = isMaster;
         stream = replicas.stream();
+        // A real node keeps its data.
+        ignoresImports =
+                server.environment().machine().isSimulated()
+                        && server.settings()
+                                .server()
+                                .version()
+                                .has(Difference.IMPORT_CHANGES_REPLICAS_DATABASE);
     }
 
     /// Subscribes to or unsubscribes from propagation after a role change, or after the backlog was
@@ -41,8 +51,14 @@ final class ReplicationFeed implements Propagation.Sink {
     /// Appends a write command.
     @Override
     public void append(int database, Arguments command) {
-        stream.append(database, command);
+        if (ignoresImports && !isImporting()) stream.appendIgnoringImports(database, command);
+        else stream.append(database, command);
         recordWriteOffset();
+    }
+
+    private boolean isImporting() {
+        var session = server.currentRequest().session();
+        return session != null && session.kind() == Session.Kind.SLOT_IMPORT;
     }
 
     /// Appends a control command, which changes no data.

@@ -1,5 +1,6 @@
 package hearsay.node.replication;
 
+import hearsay.node.server.Propagation;
 import hearsay.node.config.Settings;
 import hearsay.node.persistence.CommandWriter;
 import hearsay.node.resp.Arguments;
@@ -40,6 +41,9 @@ public final class ReplicationStream {
 
     /// The database that was selected in the stream when the link to the master ended.
     private int resumedDatabase;
+
+    /// The database of the last call of [#appendIgnoringImports].
+    private int ownDatabase = Propagation.NO_DATABASE;
 
     private final CommandWriter commands = new CommandWriter(this::append);
 
@@ -100,6 +104,7 @@ public final class ReplicationStream {
     /// database.
     void resetSelectedDatabase() {
         commands.resetSelectedDatabase();
+        ownDatabase = Propagation.NO_DATABASE;
     }
 
     /// Creates the backlog under a new history, for the first replica. Returns false if a backlog
@@ -182,6 +187,16 @@ public final class ReplicationStream {
 
     void append(int database, Arguments command) {
         if (backlog != null) commands.write(database, command);
+    }
+
+    /// Appends a write as Valkey does, which overlooks the SELECTs of the imports that it relays.
+    void appendIgnoringImports(int database, Arguments command) {
+        if (database == ownDatabase || database == Propagation.NO_DATABASE) {
+            append(command);
+        } else {
+            ownDatabase = database;
+            append(database, command);
+        }
     }
 
     /// Appends a command that belongs to no database.

@@ -1,5 +1,6 @@
 package hearsay.node.slotmigration;
 
+import hearsay.gossip.version.Difference;
 import hearsay.gossip.model.Slot;
 import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.routing.HashSlot;
@@ -62,6 +63,13 @@ final class SlotStream implements Propagation.Sink {
     private int dirtiedSinceSlice;
     private long bytesWritten;
 
+    /// The database in which the target applies the writes to database 0; see
+    /// [Difference#MIGRATION_FORGETS_DATABASE].
+    private int misselectedDatabase;
+
+    /// That bug needs a snapshot of one moment, after which all writes are forwarded.
+    private final boolean isCopiedAtOnce;
+
     SlotStream(Server server, SlotSet slots, ByteSink out) {
         this.server = server;
         this.slots = slots;
@@ -73,10 +81,24 @@ final class SlotStream implements Propagation.Sink {
         keyWriter = new AofCommandSink(writer, RdbWriter.Options.of(server.settings()));
         throttle = new KeyThrottle(server.nowMillis());
         currentSlot = slotFrom(0);
+        // A real node keeps its data.
+        if (server.environment().machine().isSimulated()
+                && server.settings().server().version().has(Difference.MIGRATION_FORGETS_DATABASE))
+            misselectedDatabase = lastUsedDatabase();
+        isCopiedAtOnce = misselectedDatabase != 0;
+    }
+
+    private int lastUsedDatabase() {
+        int last = 0;
+        for (var db : server.keyspaces().all())
+            for (int slot = slotFrom(0);
+                    db.index() > last && slot != DONE;
+                    slot = slotFrom(slot + 1)) if (db.slotKeys().count(slot) > 0) last = db.index();
+        return last;
     }
 
     boolean isCopied() {
-        return currentSlot == DONE;
+        return currentSlot == DONE && !(isCopiedAtOnce && isThrottled());
     }
 
     /// Returns whether the next key must wait for `rdb-key-save-delay`.
@@ -94,8 +116,9 @@ final class SlotStream implements Propagation.Sink {
         // Sending twice as many dirty keys as clients have added makes the slot converge.
         int overdue = 2 * dirtiedSinceSlice;
         dirtiedSinceSlice = 0;
-        for (int keys = 0; !isCopied() && !isThrottled(); keys++) {
-            boolean hasBudget = keys < KEYS_PER_SLICE && bytesWritten < byteLimit;
+        for (int keys = 0; currentSlot != DONE && (isCopiedAtOnce || !isThrottled()); keys++) {
+            boolean hasBudget =
+                    isCopiedAtOnce || (keys < KEYS_PER_SLICE && bytesWritten < byteLimit);
             if (!isSlotStarted) {
                 if (!hasBudget) return;
                 startSlot();
@@ -157,7 +180,9 @@ final class SlotStream implements Propagation.Sink {
         int slot = HashSlot.of(command.buffer(), command.offset(key), command.length(key));
         if (!slots.contains(slot)) return;
         if (slot < currentSlot) {
-            writer.write(database, command);
+            // Valkey sends its first SELECT for a write to another database.
+            if (database != 0) misselectedDatabase = 0;
+            writer.write(database == 0 ? misselectedDatabase : database, command);
         } else if (slot == currentSlot && isSlotStarted) {
             server.runner()
                     .forEachKey(

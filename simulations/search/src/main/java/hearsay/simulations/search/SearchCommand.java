@@ -44,7 +44,7 @@ import picocli.CommandLine.Spec;
         exitCodeOnExecutionException = 70,
         header = "Searches for protocol bugs in a real server or in the model, in virtual time.",
         description = {
-            "Generates clusters and Sentinel groups with faults and operators' commands, and shrinks the runs that violate an invariant. Run it again with the same --out to resume.",
+            "Generates clusters, Sentinel groups and plain replication with faults and operators' commands, and shrinks the runs that violate an invariant. Run it again with the same --out to resume.",
             ""
         },
         exitCodeListHeading = "%nExit codes:%n",

@@ -1,5 +1,9 @@
 package hearsay.simulations.search;
 
+import hearsay.simulations.specification.ProtocolCommand;
+import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.check.Invariants;
+import java.util.Map;
 import static hearsay.simulations.search.Searches.execute;
 import static hearsay.simulations.search.Searches.search;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,6 +47,10 @@ class ModelSearchIT {
     private static final Setting THREE_SHARDS =
             new Setting(3, 1, false, 1000, false, false, List.of());
 
+    private static final Symptom OTHER_DATA =
+            new Symptom(
+                    "replicas-equal-master", "N has the offset of its master N, but other data:");
+
     @TempDir Path directory;
 
     @Test
@@ -50,7 +58,7 @@ class ModelSearchIT {
         var generator = new TrialGenerator(new SplittableRandom(1));
         var kinds = EnumSet.noneOf(StepKind.class);
 
-        for (int i = 0; i < 150; i++) {
+        for (int i = 0; i < 300; i++) {
             Trial trial = generator.draw(List.of());
             assertThat(trial.toScenario().faults())
                     .hasSizeGreaterThanOrEqualTo(trial.steps().size());
@@ -215,10 +223,111 @@ class ModelSearchIT {
                 .doesNotContain("acknowledged-writes");
     }
 
+    @Test
+    void replicas_are_compared_although_an_operator_has_discarded_data() {
+        Trial trial = chainAfterDualChannelSync();
+
+        assertThat(Symptom.of(trial.toScenario())).contains(OTHER_DATA);
+        assertThat(
+                        Trigger.of(
+                                        Trigger.reduce(
+                                                trial,
+                                                each -> Symptom.of(each.toScenario()).isPresent()))
+                                .actions())
+                .containsExactly(
+                        "REPLICAOF",
+                        "REPLICAOF NO ONE",
+                        "SELECT",
+                        DataDirectives.DUAL_CHANNEL,
+                        "write");
+    }
+
+    @Test
+    void writes_that_a_sync_discards_everywhere_are_no_finding() {
+        Trial chain = chainAfterDualChannelSync();
+        var trial = new Trial(chain.setting().withDirectives(List.of()), chain.steps(), 1);
+
+        assertThat(ScenarioRun.of(trial.toScenario(), 1).verdicts())
+                .noneMatch(InvariantResult::isFailure)
+                .contains(new InvariantResult.Satisfied(Invariants.EQUAL_REPLICAS, 2));
+    }
+
+    @Test
+    void a_finding_is_a_protocol_test_in_steps() throws IOException {
+        var findings = new FindingWriter(directory, List.of());
+        var unused =
+                findings.write(
+                        chainAfterDualChannelSync().toScenario(), OTHER_DATA, 1, () -> false);
+        Path test = findings.folderOf(OTHER_DATA, 1).resolve("story.conf");
+
+        assertThat(test)
+                .content()
+                .contains("REPLICAOF NO ONE")
+                .doesNotContain("{ at =", "write-fixture", "BGSAVE");
+        assertThat(execute(new ProtocolCommand(), test.toString()).exitCode()).isEqualTo(1);
+        assertThat(
+                        execute(
+                                        new ProtocolCommand(),
+                                        test.toString(),
+                                        "--set",
+                                        "dual-channel-replication-enabled=no")
+                                .exitCode())
+                .isZero();
+    }
+
+    /// The model of Valkey then applies a write to the wrong database, as Valkey does.
+    private static Trial chainAfterDualChannelSync() {
+        var directives = List.of("hearsay-version = valkey-9.1.0", DataDirectives.DUAL_CHANNEL);
+        return new Trial(
+                new Setting(0, 2, false, 1000, false, false, directives, true),
+                List.of(
+                        new Step(StepKind.PROMOTE, 600, "", 7002, 7002, 0, 0),
+                        Step.write(700, 7002, 0, false),
+                        Step.write(800, 7000, 0, true),
+                        new Step(StepKind.SAVE, 900, "", 7000, 7001, 0, 0),
+                        new Step(StepKind.REPARENT, 1500, "", 7002, 7001, 0, 0),
+                        Step.write(3000, 7000, 1, true)),
+                1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"redis-7.2.11, restore, 2", "valkey-9.1.0, syncslots, 0"})
+    void a_held_message_delays_a_migration_whose_keys_are_then_checked(
+            String version, String type, int method) {
+        var setting = THREE_SHARDS.withDirectives(List.of("hearsay-version = " + version));
+        var hold = new Step(StepKind.HOLD_MESSAGE, 999, "", 7000, 7001, 400, 0, type);
+        var move = new Step(StepKind.MOVE_SOME_SLOTS, 1000, "", 7000, 7001, 500, method);
+        var flush =
+                new Trial.Additions(
+                        Map.of(), List.of("{ at = 2s, send = 7000, command = FLUSHALL }"));
+        Scenario scenario = new Trial(setting, List.of(hold, move), 1).toScenario();
+        var result = ScenarioRun.of(scenario, 1);
+
+        assertThat(result.verdicts()).noneMatch(InvariantResult::isFailure);
+        assertThat(result.injectedFaults()).hasSize(2);
+        assertThat(result.doubts()).noneMatch(doubt -> doubt.kind() == Doubt.Kind.MISSING_FAULT);
+        var planted = new Trial(setting, List.of(), 1).toScenario("flush", "1s", flush).faults();
+        assertThat(Symptom.of(scenario.withExtraFaults(planted)).map(Symptom::invariant))
+                .contains("steps");
+    }
+
+    @Test
+    void a_node_loses_power_as_it_sends_a_message() {
+        var force = new Step(StepKind.FORCED_FAILOVER, 1000, "", 7003, 7000, 500, 0);
+        var powerCut = new Step(StepKind.POWER_CUT, 1000, "auth-req", 7000, 7001, 500, 1);
+        var scenario = new Trial(THREE_SHARDS, List.of(force, powerCut), 1).toScenario();
+
+        assertThat(ScenarioRun.of(scenario, 1).eventLog().entries())
+                .filteredOn(entry -> entry.type().matches("asks-for-votes|power-cut|votes|elected"))
+                .extracting(entry -> entry.source() + " " + entry.type())
+                .startsWith("7003 asks-for-votes", "7003 power-cut")
+                .contains("7001 votes");
+    }
+
     /// The model shares this defect with Redis 7.2: RESET SOFT keeps the ID of the shard.
     @Test
     void finds_shrinks_and_replays_a_defect_of_the_model() throws IOException {
-        var outcome = search(directory, "--seed", "3", "--runs", "10", "--examples", "1");
+        var outcome = search(directory, "--seed", "8", "--runs", "10", "--examples", "1");
 
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(outcome.output())
@@ -231,7 +340,7 @@ class ModelSearchIT {
                 .contains("Expected: After the last fault", "CLUSTER RESET SOFT");
         assertThat(finding.resolve("run.html")).isNotEmptyFile();
         assertThat(Files.readAllLines(finding.resolve("story.conf")))
-                .filteredOn(line -> line.contains("{ at ="))
+                .filteredOn(line -> line.contains("{ send ="))
                 .hasSizeBetween(1, 3);
         assertThat(execute(new ReplayCommand(), finding.toString()).output())
                 .contains("VIOLATED members-agree", "in one shard");

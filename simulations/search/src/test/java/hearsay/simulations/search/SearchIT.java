@@ -221,7 +221,7 @@ class SearchIT {
                         "--server",
                         server,
                         "--seed",
-                        "3",
+                        "8",
                         "--runs",
                         "10",
                         "--examples",
