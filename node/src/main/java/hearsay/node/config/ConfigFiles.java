@@ -9,6 +9,35 @@ import java.util.List;
 /// Exceptions carry the operating system's message, such as `No such file or directory`.
 public interface ConfigFiles {
 
+    /// For checking directives: no file can be read, and every directory exists.
+    ConfigFiles NONE =
+            new ConfigFiles() {
+                @Override
+                public String workingDirectory() {
+                    return "/";
+                }
+
+                @Override
+                public String read(String path) throws IOException {
+                    throw new IOException("No such file or directory");
+                }
+
+                @Override
+                public List<String> glob(String pattern) {
+                    return List.of();
+                }
+
+                @Override
+                public String readStandardInput() {
+                    return "";
+                }
+
+                @Override
+                public String resolveDirectory(String path) {
+                    return path;
+                }
+            };
+
     /// Returns the absolute path of the process's initial working directory.
     String workingDirectory();
 

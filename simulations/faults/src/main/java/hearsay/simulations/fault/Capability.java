@@ -4,6 +4,7 @@ package hearsay.simulations.fault;
 public enum Capability {
     POWER_CUTS("power cuts"),
     UPGRADES("restarts as another version"),
+    RECONFIGURATION("restarts with other directives"),
     LONG_COMMANDS("long commands"),
     WORKERS("workers"),
     KUBERNETES("Kubernetes"),

@@ -17,6 +17,11 @@ import java.util.regex.Pattern;
 /// duration. A fault with a duration is reverted when that ends, as described for each type.
 public sealed interface Fault {
 
+    /// Returns the lines of redis.conf that this fault changes.
+    default List<String> directives() {
+        return List.of();
+    }
+
     /// Returns the category of [Heal] that reverts this fault; empty if nothing does.
     default Optional<Heal.What> healCategory() {
         return Optional.empty();
@@ -103,7 +108,18 @@ public sealed interface Fault {
     ///
     /// @param withDisk true to keep its files; without them it is a new node
     /// @param bySigterm true to stop it as in [Stop], false as in [Crash]
-    record Restart(boolean withDisk, boolean bySigterm, Replacement replacement) implements Fault {
+    /// @param directives the lines of redis.conf that change from then on
+    record Restart(
+            boolean withDisk, boolean bySigterm, Replacement replacement, List<String> directives)
+            implements Fault {
+        public Restart {
+            directives = List.copyOf(directives);
+        }
+
+        public Restart(boolean withDisk, boolean bySigterm, Replacement replacement) {
+            this(withDisk, bySigterm, replacement, List.of());
+        }
+
         public Restart(boolean withDisk, boolean bySigterm) {
             this(withDisk, bySigterm, Replacement.NONE);
         }
@@ -114,9 +130,8 @@ public sealed interface Fault {
 
         @Override
         public List<Capability> requirements() {
-            return replacement.equals(Replacement.NONE)
-                    ? List.of()
-                    : List.of(Capability.REPLACEMENTS);
+            if (!replacement.equals(Replacement.NONE)) return List.of(Capability.REPLACEMENTS);
+            return directives.isEmpty() ? List.of() : List.of(Capability.RECONFIGURATION);
         }
     }
 
@@ -136,6 +151,7 @@ public sealed interface Fault {
     /// @param gap time from starting one node to stopping the next
     /// @param version the server version to restart as; empty for no change. If the upgraded nodes
     ///   do not work with the others, the last ones are rolled back and the upgrade stops
+    /// @param directives as in [Restart]
     record RollingRestart(
             Order order,
             Step step,
@@ -143,9 +159,11 @@ public sealed interface Fault {
             Duration down,
             Duration gap,
             Optional<ServerVersion> version,
-            Runbook runbook)
+            Runbook runbook,
+            List<String> directives)
             implements Fault {
         public RollingRestart {
+            directives = List.copyOf(directives);
             Objects.requireNonNull(version);
             Objects.requireNonNull(order);
             Objects.requireNonNull(step);
@@ -155,7 +173,7 @@ public sealed interface Fault {
 
         public RollingRestart(
                 Order order, Step step, boolean bySigterm, Duration down, Duration gap) {
-            this(order, step, bySigterm, down, gap, Optional.empty(), Runbook.NONE);
+            this(order, step, bySigterm, down, gap, Optional.empty(), Runbook.NONE, List.of());
         }
 
         /// The restart order, based on the roles at each step.
@@ -174,7 +192,8 @@ public sealed interface Fault {
 
         @Override
         public List<Capability> requirements() {
-            return version.isPresent() ? List.of(Capability.UPGRADES) : List.of();
+            if (version.isPresent()) return List.of(Capability.UPGRADES);
+            return directives.isEmpty() ? List.of() : List.of(Capability.RECONFIGURATION);
         }
     }
 

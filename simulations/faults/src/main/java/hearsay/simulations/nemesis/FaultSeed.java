@@ -53,7 +53,8 @@ final class FaultSeed {
                             var down,
                             var gap,
                             var version,
-                            var runbook) ->
+                            var runbook,
+                            var directives) ->
                     "RollingRestart[order=%s, step=%s, bySigterm=%s, down=%s, gap=%s%s]"
                             .formatted(
                                     order,

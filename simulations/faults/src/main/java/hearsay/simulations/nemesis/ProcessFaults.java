@@ -1,5 +1,6 @@
 package hearsay.simulations.nemesis;
 
+import java.util.stream.Collectors;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.testbed.Effect;
 import hearsay.simulations.testbed.Fact;
@@ -82,7 +83,23 @@ final class ProcessFaults {
         else start(port);
     }
 
+    /// Prepares the next start of a master or replica. Sentinels have no redis.conf.
+    void reconfigure(int port, List<String> directives) {
+        if (directives.isEmpty() || testbed.roles().isSentinel(port)) return;
+        processes.reconfigure(port, directives);
+        String names =
+                directives.stream()
+                        .map(line -> line.split(" ", 2)[0])
+                        .distinct()
+                        .collect(Collectors.joining(", "));
+        testbed.log(
+                FaultEvent.of(port, FaultEvent.Type.FAULT, "will come back with another " + names));
+    }
+
     Effect restart(int port, Fault.Restart spec, Steps steps) {
+        if (!spec.directives().isEmpty() && testbed.roles().isSentinel(port))
+            return Effect.none("a Sentinel has no redis.conf");
+        reconfigure(port, spec.directives());
         if (spec.bySigterm() && processes.isUp(port)) {
             stop(port, steps).undo().run();
             return Effect.done();

@@ -190,6 +190,7 @@ final class RollingRestarter {
                 startCounts.put(port, testbed.processes().startCount(port));
             else skipped.add(port);
         spec.version().ifPresent(version -> upgrade(batch, version));
+        for (int port : startCounts.keySet()) processes.reconfigure(port, spec.directives());
         restart(batch);
         steps.after(spec.down().plus(gap()).toNanos(), () -> awaitStart(0));
     }

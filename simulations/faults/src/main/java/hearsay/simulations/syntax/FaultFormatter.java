@@ -168,7 +168,8 @@ public final class FaultFormatter {
                             .formatted(
                                     restart.withDisk() ? "kept" : "lost",
                                     restart.bySigterm() ? ", signal = term" : "",
-                                    formatReplacement(restart.replacement()));
+                                    formatReplacement(restart.replacement())
+                                            + formatDirectives(restart));
             case Fault.Restore restore -> ", disk = initial";
             case Fault.RollingRestart restarts ->
                     ", order = %s, step = %s, signal = %s, down = %s, gap = %s%s%s"
@@ -181,7 +182,7 @@ public final class FaultFormatter {
                                     restarts.version()
                                             .map(version -> ", version = " + version.id())
                                             .orElse(""),
-                                    formatRunbook(restarts));
+                                    formatRunbook(restarts) + formatDirectives(restarts));
             case Fault.ClockJump jump -> ", by = " + Quantities.of(jump.by());
             case Fault.ClockDrift drift -> ", ppm = " + drift.partsPerMillion();
             case Partition partition -> ", clients = " + FaultKeywords.keyword(partition.clients());
@@ -283,6 +284,13 @@ public final class FaultFormatter {
                                                 Quantities.of(held.length())))
                         .orElse("");
         return ", slots = " + reshard.slots() + method + hold;
+    }
+
+    private static String formatDirectives(Fault fault) {
+        if (fault.directives().isEmpty()) return "";
+        return fault.directives().stream()
+                .map(ConfigUtil::quoteString)
+                .collect(Collectors.joining(", ", ", redis-conf = [", "]"));
     }
 
     private static String formatReplacement(Replacement replacement) {

@@ -1,5 +1,7 @@
 package hearsay.simulations.syntax;
 
+import hearsay.simulations.testbed.FileLine;
+import java.util.ArrayList;
 import hearsay.gossip.bus.BusMessage;
 import hearsay.gossip.migration.MigrationMethod;
 import hearsay.gossip.migration.MigrationState;
@@ -53,6 +55,8 @@ import java.util.function.Function;
 /// send = 7000, command = "CLUSTER SETSLOT 5 NODE id-of:7001"
 /// ```
 public final class FaultKeywords {
+
+    private static final String REDIS_CONF = "redis-conf";
 
     /// The keyword of the fault that targets a worker instead of a node.
     public static final String PAUSE_WORKER = "pause-worker";
@@ -225,12 +229,28 @@ public final class FaultKeywords {
                         section.enumValue("address", Address.KEPT) == Address.NEW,
                         section.read("version", Optional.empty(), VersionParser::parse),
                         section.read("server", Optional.empty(), Optional::of));
-        if (disk == Disk.INITIAL && !replacement.equals(Replacement.NONE))
+        List<String> directives = readDirectives(section);
+        if (disk == Disk.INITIAL && !(replacement.equals(Replacement.NONE) && directives.isEmpty()))
             throw new IllegalArgumentException(
-                    "disk = initial cannot be combined with address, version or server; expected two restarts");
+                    "disk = initial cannot be combined with address, version, server or redis-conf; expected two restarts");
         return disk == Disk.INITIAL
                 ? new Fault.Restore()
-                : new Fault.Restart(disk == Disk.KEPT, bySigterm, replacement);
+                : new Fault.Restart(disk == Disk.KEPT, bySigterm, replacement, directives);
+    }
+
+    /// Reads `redis-conf { NAME = VALUE }`, or lines of redis.conf.
+    private static List<String> readDirectives(ScenarioSection section) {
+        List<String> lines = new ArrayList<>();
+        if (section.hasSection(REDIS_CONF)) {
+            ScenarioSection values = section.section(REDIS_CONF);
+            for (String name : values.keys())
+                values.lines(name)
+                        .forEach(value ->
+                                lines.add(name + " " + (value.isEmpty() ? "\"\"" : value)));
+        } else {
+            section.lines(REDIS_CONF).forEach(text -> lines.addAll(text.lines().toList()));
+        }
+        return lines.stream().map(FileLine::checkChange).toList();
     }
 
     /// A plain restart with a fixed gap is one that does not look at the nodes.
@@ -248,7 +268,8 @@ public final class FaultKeywords {
                 section.duration("down", Duration.ofSeconds(1)),
                 section.duration("gap", Duration.ofSeconds(10)),
                 section.read("version", Optional.empty(), VersionParser::parse),
-                section.read("wait-for-sync", byDefault, text -> Runbook.of(failsOver, text)));
+                section.read("wait-for-sync", byDefault, text -> Runbook.of(failsOver, text)),
+                readDirectives(section));
     }
 
     private static boolean isSigterm(ScenarioSection section, Signal defaultValue) {

@@ -95,6 +95,11 @@ public final class ScenarioSection {
         return parseValue(key, words.withOrigin(list.origin()), defaultValue, parse);
     }
 
+    /// Like [#read], for a single value or a list of them.
+    public <T> T readAll(String key, T defaultValue, Function<List<String>, T> parse) {
+        return readWords(key, defaultValue, words -> parse.apply(lines(key)));
+    }
+
     public <T> T required(String key, T defaultValue, Function<String, T> parse) {
         if (!has(key)) errors.add(origin(), "'" + key + "' is missing");
         return read(key, defaultValue, parse);
@@ -124,6 +129,10 @@ public final class ScenarioSection {
     public boolean hasSingleValue(String key) {
         ConfigValue value = value(key);
         return value != null && !(value instanceof ConfigObject || value instanceof ConfigList);
+    }
+
+    public boolean hasSection(String key) {
+        return value(key) instanceof ConfigObject;
     }
 
     public Duration duration(String key, Duration defaultValue) {

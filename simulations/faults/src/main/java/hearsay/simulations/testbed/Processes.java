@@ -1,5 +1,6 @@
 package hearsay.simulations.testbed;
 
+import hearsay.simulations.fault.Capability;
 import java.util.List;
 
 /// The processes of a testbed, and their files. The nemesis calls a method only for a process in a
@@ -30,6 +31,12 @@ public interface Processes {
     void pause(int port);
 
     void resume(int port);
+
+    /// Changes lines of a node's redis.conf for its next start and all later ones. Only a runtime
+    /// with [Capability#RECONFIGURATION] can.
+    default void reconfigure(int port, List<String> directives) {
+        throw new IllegalStateException("this runtime cannot change a node's configuration");
+    }
 
     /// Deletes all files of a node that is down, except its initial configuration.
     void replaceDisk(int port);

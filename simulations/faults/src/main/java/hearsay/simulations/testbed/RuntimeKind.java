@@ -1,5 +1,6 @@
 package hearsay.simulations.testbed;
 
+import static hearsay.simulations.fault.Capability.RECONFIGURATION;
 import static hearsay.simulations.fault.Capability.BACKUPS;
 import static hearsay.simulations.fault.Capability.CLIENT_FAULTS;
 import static hearsay.simulations.fault.Capability.CLIENT_MACHINES;
@@ -37,14 +38,14 @@ public enum RuntimeKind {
                     Capability.NAME_SERVICE,
                     CLIENT_MACHINES,
                     HELD_MIGRATIONS)),
-    JVMS("JVMs (--on jvms)", EnumSet.of(PARTITIONS, CLIENT_FAULTS)),
+    JVMS("JVMs (--on jvms)", EnumSet.of(PARTITIONS, CLIENT_FAULTS, RECONFIGURATION)),
     PRIVATE_NETWORK(
             "JVMs on a private network (--on network-jvms)",
-            EnumSet.of(PARTITIONS, CLIENT_FAULTS, LATENCY_AND_LOSS)),
-    REDIS_SERVER("redis-server (--on redis-server or mixed)", EnumSet.noneOf(Capability.class)),
+            EnumSet.of(PARTITIONS, CLIENT_FAULTS, LATENCY_AND_LOSS, RECONFIGURATION)),
+    REDIS_SERVER("redis-server (--on redis-server or mixed)", EnumSet.of(RECONFIGURATION)),
     REDIS_SERVER_ON_PRIVATE_NETWORK(
             "redis-server on a private network (--on network)",
-            EnumSet.of(PARTITIONS, LATENCY_AND_LOSS)),
+            EnumSet.of(PARTITIONS, LATENCY_AND_LOSS, RECONFIGURATION)),
 
     CLIENTS(
             "tests of client libraries (check clients)",

@@ -64,6 +64,10 @@ class RuntimeKindTest {
                 rows,
                 "rolling-restart` with `version",
                 parse("rolling-restart = all, version = valkey-9.0"));
+        addRow(
+                rows,
+                "restart` and `rolling-restart` with `redis-conf",
+                parse("restart = 7000, redis-conf = hz 5"));
         addRow(rows, "clients = with-targets", parse("isolate = 7000, clients = with-targets"));
         addRow(rows, "clients = both-sides", parse("isolate = 7000, clients = both-sides"));
         addRow(

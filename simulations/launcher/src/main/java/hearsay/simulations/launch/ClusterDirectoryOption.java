@@ -1,5 +1,7 @@
 package hearsay.simulations.launch;
 
+import hearsay.simulations.process.LaunchRegistry;
+import java.util.Optional;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;
@@ -46,12 +48,22 @@ class ClusterDirectoryOption {
 
     /// @throws CommandFailedException if nothing was launched there
     StateFile state() {
-        return StateFile.read(directory())
-                .orElseThrow(() ->
-                        new CommandFailedException(
-                                CommandFailedException.NO_CLUSTER,
-                                "No cluster in %s. Start one with %s up%s"
-                                        .formatted(dir, ProgramName.NAME, dirOption())));
+        Optional<StateFile> state = StateFile.read(directory());
+        if (state.isEmpty()) requireNoAbandonedNodes();
+        return state.orElseThrow(() ->
+                new CommandFailedException(
+                        CommandFailedException.NO_CLUSTER,
+                        "No cluster in %s. Start one with %s up%s"
+                                .formatted(dir, ProgramName.NAME, dirOption())));
+    }
+
+    /// Fails if nodes still run whose state has been deleted with the directory.
+    void requireNoAbandonedNodes() {
+        if (LaunchRegistry.runningIn(directory()).isEmpty()) return;
+        throw new CommandFailedException(
+                CommandFailedException.NO_CLUSTER,
+                "The files of the cluster in %s are gone, but its nodes still run. Stop them with %s down%s"
+                        .formatted(dir, ProgramName.NAME, dirOption()));
     }
 
     /// Returns ` --dir DIR` for commands suggested to the user, or an empty string for the default

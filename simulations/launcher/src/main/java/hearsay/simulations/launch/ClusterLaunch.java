@@ -1,5 +1,7 @@
 package hearsay.simulations.launch;
 
+import hearsay.node.config.StockConfig;
+import java.util.Locale;
 import hearsay.gossip.topology.ClusterPlan;
 import hearsay.gossip.topology.ClusterPlan.PlannedNode;
 import hearsay.gossip.topology.NodesConfGenerator;
@@ -264,7 +266,9 @@ final class ClusterLaunch {
     /// Returns a directive's last value, or an empty string if it is not set.
     static String lastValue(List<List<String>> directives, String name) {
         return directives.stream()
-                .filter(directive -> directive.getFirst().equalsIgnoreCase(name))
+                .filter(directive ->
+                        StockConfig.canonicalName(directive.getFirst().toLowerCase(Locale.ROOT))
+                                .equals(name))
                 .map(List::getLast)
                 .reduce("", (earlier, later) -> later);
     }

@@ -1,5 +1,8 @@
 package hearsay.simulations.launch;
 
+import hearsay.simulations.console.ShellQuoting;
+import hearsay.simulations.process.PendingLaunch;
+import hearsay.simulations.process.LaunchRegistry;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.ConfirmationPrompt;
 import hearsay.simulations.console.JsonObject;
@@ -79,7 +82,10 @@ public final class DownCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         if (purge && keepData)
             throw CommandFailedException.usage("Choose one of --purge and --keep-data.");
-        if (StateFile.read(cluster.directory()).isEmpty()) removeNetworkWithoutNodes(out);
+        if (StateFile.read(cluster.directory()).isEmpty() && cluster.hostedCluster().isEmpty()) {
+            if (stopAbandonedNodes(out)) return 0;
+            removeNetworkWithoutNodes(out);
+        }
         StateFile state = cluster.state();
         JsonReport.put(out, "stopped", List.of());
         unmatchedFaults = findUnmatchedFaults();
@@ -115,6 +121,7 @@ public final class DownCommand implements Callable<Integer> {
             cluster.view().journal().delete();
             new FaultLedger(cluster.directory()).delete();
             AccessFile.delete(cluster.directory());
+            PendingLaunch.setServerProgram(cluster.directory(), Optional.empty());
             ClusterCertificates.delete(cluster.directory());
             deleteAkkaAuthority();
             for (String file : List.of(HostedCluster.NODE_LIST_FILE, HostedCluster.IDENTITY_FILE))
@@ -192,6 +199,26 @@ public final class DownCommand implements Callable<Integer> {
         if (keepData)
             out.println("Resume it: " + ProgramName.NAME + " restart all" + cluster.dirOption());
         return 0;
+    }
+
+    /// Kills the nodes of a launch whose directory was deleted, and returns whether it had any.
+    /// Otherwise it names the other launches, because the user may have meant one of them.
+    private boolean stopAbandonedNodes(PrintWriter out) throws InterruptedException {
+        List<LaunchedMember> members = LaunchRegistry.runningIn(cluster.directory());
+        if (members.isEmpty()) {
+            for (Path other : LaunchRegistry.directories())
+                out.printf(
+                        "Another launch is running: %s down --dir %s%n",
+                        ProgramName.NAME, ShellQuoting.quote(other));
+            return false;
+        }
+        for (LaunchedMember member : LaunchedMember.onePerProcess(members))
+            NodeTerminator.kill(member);
+        LaunchRegistry.remove(cluster.directory());
+        var state = new StateFile(false, List.of(), members);
+        reportStopped(state, out);
+        out.printf("%s. The files in %s were gone.%n", describeStop(state), cluster.displayPath());
+        return true;
     }
 
     /// Removes the network that is left behind if the launcher is killed before it starts any node.

@@ -31,6 +31,7 @@ public final class LaunchPlan {
 
     final Topology topology;
     final List<List<String>> directives = new ArrayList<>();
+    final List<List<String>> sentinelDirectives = new ArrayList<>();
     final Map<Integer, List<List<String>>> directivesByPort = new TreeMap<>();
     final Set<Integer> redisServerPorts = new TreeSet<>();
 
@@ -180,6 +181,12 @@ public final class LaunchPlan {
     /// Adds a redis.conf directive with any number of arguments for all nodes.
     public LaunchPlan directive(String name, List<String> arguments) {
         directives.add(Stream.concat(Stream.of(name), arguments.stream()).toList());
+        return this;
+    }
+
+    /// Adds a line to the end of each sentinel.conf.
+    public LaunchPlan sentinelDirective(List<String> words) {
+        sentinelDirectives.add(words);
         return this;
     }
 

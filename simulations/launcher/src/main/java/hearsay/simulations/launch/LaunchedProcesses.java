@@ -1,5 +1,10 @@
 package hearsay.simulations.launch;
 
+import hearsay.simulations.program.NodeKind;
+import hearsay.node.version.ServerVersion;
+import hearsay.simulations.testbed.FileLine;
+import java.io.IOException;
+import java.util.Map;
 import hearsay.simulations.belief.ProcessCondition;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.ProgramName;
@@ -27,6 +32,9 @@ final class LaunchedProcesses implements Processes {
     // The processes that were sent SIGKILL and SIGSTOP. The system may report their state later.
     private final Set<ProcessIdentity> killed = ConcurrentHashMap.newKeySet();
     private final Set<ProcessIdentity> paused = ConcurrentHashMap.newKeySet();
+
+    /// The directives for each node's next start. A running node could still rewrite its file.
+    private final Map<Integer, List<FileLine>> changes = new ConcurrentHashMap<>();
 
     LaunchedProcesses(ProcessTestbed testbed, ProcessTestbed.Completion completion) {
         this.testbed = testbed;
@@ -103,6 +111,7 @@ final class LaunchedProcesses implements Processes {
     @Override
     public void start(int port) {
         awaitKilled(port);
+        nodesInProcessOf(port).forEach(member -> applyChanges(member.port()));
         var cluster = testbed.cluster();
         NodeRestarter.renewCertificates(cluster, testbed.out());
         if (completion == ProcessTestbed.Completion.IMMEDIATE) {
@@ -140,6 +149,44 @@ final class LaunchedProcesses implements Processes {
         var identity = identityOf(port);
         identity.handle().ifPresent(signal::to);
         return identity;
+    }
+
+    @Override
+    public void reconfigure(int port, List<String> directives) {
+        List<FileLine> lines =
+                directives.stream().map(line -> FileLine.parse(line, "", 0)).toList();
+        LaunchedMember member = testbed.member(port);
+        if (!member.machine().isEmpty())
+            throw CommandFailedException.usage(
+                    "On several machines, only %s restart takes --redis-conf."
+                            .formatted(ProgramName.NAME));
+        if (member.kind().isHearsay()) requireAccepted(port, lines);
+        changes.put(port, lines);
+    }
+
+    /// A line that the node refuses must be found while the node still runs.
+    private void requireAccepted(int port, List<FileLine> lines) {
+        ServerVersion version =
+                directoryOf(port)
+                        .valueOf(NodeKind.HEARSAY, "hearsay-version")
+                        .flatMap(ServerVersion::fromId)
+                        .orElse(ServerVersion.DEFAULT);
+        for (FileLine line : lines)
+            line.findRefusal(version)
+                    .ifPresent(reason -> {
+                        throw CommandFailedException.usage(
+                                "%s runs %s, which refuses %s: %s"
+                                        .formatted(port, version.id(), line.name(), reason));
+                    });
+    }
+
+    private void applyChanges(int port) {
+        List<FileLine> lines = changes.remove(port);
+        try {
+            if (lines != null) directoryOf(port).change(lines);
+        } catch (IOException e) {
+            throw CommandFailedException.cannotWrite(directoryOf(port).configFile(), e);
+        }
     }
 
     @Override

@@ -68,7 +68,8 @@ final class ProcessLauncher {
                         plan.parallelSyncs,
                         plan.topology.timeout().toMillis(),
                         plan.failoverTimeout.toMillis(),
-                        plan.masterName);
+                        plan.masterName,
+                        plan.sentinelDirectives);
         checkNetwork();
     }
 

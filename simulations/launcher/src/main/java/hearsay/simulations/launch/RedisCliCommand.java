@@ -17,8 +17,11 @@ record RedisCliCommand(ClusterDirectoryOption clusterOption, IntFunction<String>
         return to(port, clusterMode ? " -c" : "") + authOptions(directives);
     }
 
-    String forSentinel(int port) {
-        return to(port, "");
+    String forSentinel(int port, List<List<String>> directives) {
+        return to(port, "")
+                + (ClusterLaunch.lastValue(directives, "requirepass").isEmpty()
+                        ? ""
+                        : " --askpass");
     }
 
     private String to(int port, String mode) {

@@ -1,5 +1,8 @@
 package hearsay.simulations.launch;
 
+import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.testbed.FileLine;
+import java.util.ArrayList;
 import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.nemesis.NodeControl;
 import hearsay.simulations.process.LaunchedMember;
@@ -28,9 +31,19 @@ public final class RestartCommand extends NodeTargetCommand {
             description = "The timeout for a node to answer PING (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds;
 
+    @Option(
+            names = "--redis-conf",
+            paramLabel = "LINE",
+            description =
+                    "Changes a directive of the masters and replicas, such as 'maxmemory 1gb'. May be repeated.")
+    private List<String> directives = new ArrayList<>();
+
     @Override
     List<String> baseArgs() {
-        return List.of("restart", "--timeout", Integer.toString(timeoutSeconds));
+        var args =
+                new ArrayList<>(List.of("restart", "--timeout", Integer.toString(timeoutSeconds)));
+        directives.forEach(line -> args.addAll(List.of("--redis-conf", line)));
+        return args;
     }
 
     @Override
@@ -43,6 +56,8 @@ public final class RestartCommand extends NodeTargetCommand {
             throws IOException, InterruptedException {
         try (FileLock lock = cluster.lock()) {
             assert lock.isValid();
+            ProcessTestbed starter = testbed();
+            reconfigure(targets, starter);
             NodeControl.of(printingTestbed())
                     .shutDown(targets.stream().map(TargetProcess::port).toList());
             NodeRestarter.renewCertificates(cluster, out);
@@ -51,10 +66,29 @@ public final class RestartCommand extends NodeTargetCommand {
                             cluster,
                             targets.stream().map(TargetProcess::members).toList(),
                             timeoutSeconds,
-                            group -> NodeControl.of(testbed()).start(group.getFirst().port()));
+                            group -> NodeControl.of(starter).start(group.getFirst().port()));
             for (LaunchedMember member : restarted)
                 out.println("Restarted %s, pid %s".formatted(member.port(), member.pid()));
             ManagedOptions.startIfStopped(cluster, out);
         }
+    }
+
+    private void reconfigure(List<TargetProcess> targets, ProcessTestbed testbed) {
+        if (directives.isEmpty()) return;
+        List<String> lines;
+        try {
+            lines = directives.stream().map(FileLine::checkChange).toList();
+        } catch (IllegalArgumentException e) {
+            throw CommandFailedException.usage("--" + e.getMessage());
+        }
+        List<LaunchedMember> servers =
+                targets.stream()
+                        .flatMap(target -> target.members().stream())
+                        .filter(member -> !member.kind().isSentinel())
+                        .toList();
+        if (servers.isEmpty())
+            throw CommandFailedException.usage(
+                    "--redis-conf: a Sentinel has no redis.conf. Use SENTINEL SET.");
+        servers.forEach(member -> testbed.processes().reconfigure(member.port(), lines));
     }
 }

@@ -1,5 +1,6 @@
 package hearsay.simulations.launch;
 
+import java.util.Optional;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.process.PendingLaunch;
 import hearsay.simulations.process.StateFile;
@@ -44,7 +45,7 @@ public final class TemporaryCluster implements AutoCloseable {
 
     /// Runs this program wherever a later launch would run redis-server or redis-sentinel.
     public void useServer(String program) throws IOException {
-        PendingLaunch.setServerProgram(directory, program);
+        PendingLaunch.setServerProgram(directory, Optional.of(program));
     }
 
     /// Returns the launched processes as the nemesis sees them.

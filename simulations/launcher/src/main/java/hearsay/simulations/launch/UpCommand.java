@@ -1,5 +1,12 @@
 package hearsay.simulations.launch;
 
+import hearsay.simulations.process.LaunchRegistry;
+import hearsay.simulations.console.ShellQuoting;
+import hearsay.simulations.process.PendingLaunch;
+import hearsay.simulations.binary.ServerException;
+import hearsay.simulations.preload.ServerExecutable;
+import hearsay.simulations.testbed.ServerFiles;
+import java.nio.file.Path;
 import hearsay.gossip.topology.ClusterPlan;
 import hearsay.node.host.HeapSize;
 import hearsay.simulations.console.CommandFailedException;
@@ -18,7 +25,6 @@ import hearsay.simulations.process.FailoverBaseline;
 import hearsay.simulations.process.LaunchedMember;
 import hearsay.simulations.process.NodeStatus;
 import hearsay.simulations.process.PrimaryProcess;
-import hearsay.simulations.process.SentinelProcesses;
 import hearsay.simulations.process.StateFile;
 import hearsay.simulations.program.NodeAccess;
 import hearsay.simulations.program.NodeKind;
@@ -48,12 +54,13 @@ import picocli.CommandLine.Unmatched;
         name = "up",
         sortOptions = false,
         customSynopsis =
-                "${ROOT-COMMAND-NAME} up [--masters N] [--replicas N] [--port PORT] [--dir DIR] [...] [[--] --DIRECTIVE VALUE...]",
+                "${ROOT-COMMAND-NAME} up [FILE...] [--masters N] [--replicas N] [--port PORT] [--dir DIR] [...] [[--] --DIRECTIVE VALUE...]",
         description = {
             "Launches a real cluster, one JVM per node (see --jvms), and returns when every"
                     + " node reports cluster_state:ok and every replica is in sync.",
             "",
             "Directives of redis.conf are passed to every node: ${ROOT-COMMAND-NAME} up --cluster-node-timeout 2000",
+            "A FILE is your redis.conf or sentinel.conf. It decides the kind of group and the settings, unless an option does.",
             ""
         },
         footer = {
@@ -62,6 +69,7 @@ import picocli.CommandLine.Unmatched;
             "  ${ROOT-COMMAND-NAME} up --masters 3 --replicas 2 --cluster-node-timeout 2s",
             "  ${ROOT-COMMAND-NAME} up --cluster-bus akka",
             "  ${ROOT-COMMAND-NAME} up --sentinels 3 --down-after 2s",
+            "  ${ROOT-COMMAND-NAME} up redis.conf sentinel.conf --on valkey-server",
             "",
             "Environment (for all commands):",
             "  HEARSAY_JAVA_HOME      the JDK to use; otherwise 25, or else the newest from 21 on, in",
@@ -103,6 +111,8 @@ public final class UpCommand implements Callable<Integer> {
 
     @Mixin private LikeOption likeOption = new LikeOption();
 
+    @Mixin private FileOptions files = new FileOptions();
+
     @Option(
             names = "--port",
             paramLabel = "PORT",
@@ -141,7 +151,7 @@ public final class UpCommand implements Callable<Integer> {
             description =
                     "What to launch. hearsay: Hearsay nodes; redis-server: real Redis processes;"
                             + " mixed: both in each shard; hosts: Hearsay nodes, spread over all machines that"
-                            + " run an agent (default: hearsay).")
+                            + " run an agent. Any other value is the name or path of a real server (default: hearsay).")
     private String kind = "hearsay";
 
     @Option(
@@ -206,6 +216,19 @@ public final class UpCommand implements Callable<Integer> {
             })
     private int sentinelCount;
 
+    @Option(
+            names = "--master-name",
+            paramLabel = "NAME",
+            description =
+                    "The name under which the Sentinels monitor the master (default: mymaster).")
+    private Optional<String> masterName = Optional.empty();
+
+    @Option(
+            names = "--quorum",
+            paramLabel = "N",
+            description = "The Sentinels' quorum (default: a majority).")
+    private Optional<Integer> quorum = Optional.empty();
+
     @Mixin private ManagedOptions managed = new ManagedOptions();
 
     @Option(
@@ -261,12 +284,15 @@ public final class UpCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         if (version.printProgramVersionIfRequested(spec)) return 0;
         PrintWriter out = spec.commandLine().getOut();
+        files.read(rest);
+        files.monitor().ifPresent(this::adoptSentinels);
         managed.validate(spec.commandLine().getParseResult(), downAfterMillis);
         LaunchPlan plan = buildPlan();
         ClusterPlan nodes = plan.nodes();
         NodeKind nodeKind = plan.program;
         if (askPassword) rest.addAll(List.of("--requirepass", PasswordPrompt.prompt()));
-        plan.directives.addAll(UpDirectives.parse(rest, nodeKind));
+        plan.directives.addAll(
+                files.mergeWith(UpDirectives.parse(rest), nodeKind, version.directive(), out));
         addBusDirective(plan);
         addVersionDirective(plan.directives, nodeKind, out);
         checkAnnouncedPorts(nodes, plan.directives);
@@ -278,6 +304,9 @@ public final class UpCommand implements Callable<Integer> {
             Optional<StateFile> stoppedCluster = findStoppedCluster();
             if (stoppedCluster.isPresent()) return resume(stoppedCluster.get(), out);
             checkNoCluster();
+            PendingLaunch.setServerProgram(
+                    clusterOption.directory(), serverProgram().map(Path::toString));
+            LaunchRegistry.add(clusterOption.directory());
             launcher.launch(new LaunchProgress(out));
         }
         ClusterOverview overview = overview();
@@ -285,6 +314,7 @@ public final class UpCommand implements Callable<Integer> {
         finishLaunch(overview, out);
         if (likeOption.isPresent())
             out.println(likeOption.describeKillCommands(clusterOption.dirOption()));
+        files.printChanges(launcher.directives(), out);
         printDifferences(plan, out);
         PortChecker.ephemeralWarning(assignment).ifPresent(out::println);
         var redisCli = new RedisCliCommand(clusterOption, launcher::hostOf);
@@ -296,8 +326,9 @@ public final class UpCommand implements Callable<Integer> {
             out.println(
                     "Sentinel:    %s SENTINEL get-master-addr-by-name %s"
                             .formatted(
-                                    redisCli.forSentinel(launcher.firstSentinelPort()),
-                                    SentinelProcesses.MASTER_NAME));
+                                    redisCli.forSentinel(
+                                            launcher.firstSentinelPort(), plan.sentinelDirectives),
+                                    ShellQuoting.quote(plan.masterName)));
         out.println("Watch it:    " + ProgramName.NAME + " watch" + clusterOption.dirOption());
         out.println("End it:      " + ProgramName.NAME + " down" + clusterOption.dirOption());
         if (nodeKind == NodeKind.HEARSAY && heapSize.isEmpty())
@@ -305,6 +336,57 @@ public final class UpCommand implements Callable<Integer> {
         if (nodeKind == NodeKind.HEARSAY && aotCacheFile.isEmpty())
             AotTraining.begin(out, plan.isOverAkka());
         return 0;
+    }
+
+    /// Takes the Sentinels' settings from their file, unless an option gives them.
+    private void adoptSentinels(ServerFiles.Monitor monitor) {
+        var options = spec.commandLine().getParseResult();
+        int needed = quorum.orElse(monitor.quorum());
+        quorum = Optional.of(needed);
+        masterName = masterName.or(() -> Optional.of(monitor.name()));
+        if (!options.hasMatchedOption("--sentinels"))
+            sentinelCount = Math.max(ServerFiles.USUAL_SENTINELS, needed);
+        if (!options.hasMatchedOption("--down-after"))
+            downAfterMillis = monitor.downAfter().toMillis();
+        if (!options.hasMatchedOption("--failover-timeout"))
+            failoverTimeoutMillis = monitor.failoverTimeout().toMillis();
+    }
+
+    /// Returns the real server that `--on` names, unless it names a kind of launch.
+    private Optional<Path> serverProgram() {
+        if (kind.matches("hearsay|jvms|redis-server|%s|%s".formatted(MIXED, LaunchedCluster.HOSTS)))
+            return Optional.empty();
+        try {
+            Path program = ServerExecutable.find(kind).toAbsolutePath();
+            var unused = ServerExecutable.releaseOf(program);
+            return Optional.of(program);
+        } catch (ServerException | IOException e) {
+            throw CommandFailedException.usage(
+                    "--on must be hearsay, redis-server, mixed, hosts or a real server: "
+                            + e.getMessage());
+        }
+    }
+
+    private NodeKind nodeKind() {
+        if (serverProgram().isPresent()) return NodeKind.REDIS_SERVER;
+        return kind.equals(LaunchedCluster.HOSTS) || kind.equals(MIXED)
+                ? NodeKind.HEARSAY
+                : NodeKind.fromLabel(kind);
+    }
+
+    private void configureSentinels(LaunchPlan plan) {
+        if (sentinelCount <= 0) return;
+        if (quorum.filter(count -> count < 1 || count > sentinelCount).isPresent())
+            throw CommandFailedException.usage(
+                    "The quorum must be from 1 to the %s Sentinels, but was %s. Change --quorum or --sentinels."
+                            .formatted(sentinelCount, quorum.get()));
+        if (masterName.filter(name -> !name.matches("[!-~&&[^,]]+")).isPresent())
+            throw CommandFailedException.usage(
+                    "The master's name must be one word without a comma, but was '%s'."
+                            .formatted(masterName.get()));
+        quorum.ifPresent(plan::quorum);
+        masterName.ifPresent(plan::masterName);
+        files.addSentinelsTo(plan);
     }
 
     private int launchOnHosts(LaunchPlan plan, PrintWriter out)
@@ -320,6 +402,7 @@ public final class UpCommand implements Callable<Integer> {
         new MultiHostUpAction(plan.nodes(), plan.directives, out)
                 .run(launcherAccess, tls, plan.heapOptions(), timeoutSeconds);
         if (likeOption.isPresent()) out.println(likeOption.describeKillCommands(" --on hosts"));
+        files.printChanges(plan.directives, out);
         printDifferences(plan, out);
         return 0;
     }
@@ -327,8 +410,9 @@ public final class UpCommand implements Callable<Integer> {
     private void printDifferences(LaunchPlan plan, PrintWriter out) {
         var options = spec.commandLine().getParseResult();
         List<String> chosen = new ArrayList<>();
-        if (options.hasMatchedOption("--down-after")) chosen.add(OwnDefaults.DOWN_AFTER);
-        if (options.hasMatchedOption("--failover-timeout"))
+        boolean hasFile = files.monitor().isPresent();
+        if (hasFile || options.hasMatchedOption("--down-after")) chosen.add(OwnDefaults.DOWN_AFTER);
+        if (hasFile || options.hasMatchedOption("--failover-timeout"))
             chosen.add(OwnDefaults.FAILOVER_TIMEOUT);
         OwnDefaults defaults =
                 sentinelCount > 0 ? LaunchDefaults.withSentinels() : LaunchDefaults.ofNodes();
@@ -380,10 +464,9 @@ public final class UpCommand implements Callable<Integer> {
     }
 
     private LaunchPlan buildPlan() {
-        boolean isHearsay = kind.equals(LaunchedCluster.HOSTS) || kind.equals(MIXED);
         var plan =
                 new LaunchPlan(topology(), Optional.of(likeOption).filter(LikeOption::isPresent))
-                        .program(isHearsay ? NodeKind.HEARSAY : NodeKind.fromLabel(kind))
+                        .program(nodeKind())
                         .mixed(kind.equals(MIXED))
                         .firstPort(requestedPort)
                         .timeoutSeconds(timeoutSeconds)
@@ -395,6 +478,7 @@ public final class UpCommand implements Callable<Integer> {
             throw CommandFailedException.usage(
                     "With --on " + kind + " all nodes are redis-servers. Remove --real-ports.");
         sentinelPort.ifPresent(plan::firstSentinelPort);
+        configureSentinels(plan);
         plan.redisServerPorts.addAll(redisServerPorts);
         plan.jvmCount = jvmCount;
         plan.bindAddress = bindAddress;
@@ -407,7 +491,12 @@ public final class UpCommand implements Callable<Integer> {
         boolean hasSentinels = sentinelCount > 0;
         if (sentinelCount == 0)
             CommandOptions.ignore(
-                    spec, "a launch without --sentinels", "--sentinel-port", "--failover-timeout");
+                    spec,
+                    "a launch without --sentinels",
+                    "--sentinel-port",
+                    "--failover-timeout",
+                    "--quorum",
+                    "--master-name");
         if (sentinelCount == 0 && !managed.isPresent())
             CommandOptions.ignore(
                     spec, "a launch without --sentinels or --managed", "--down-after");
@@ -424,8 +513,7 @@ public final class UpCommand implements Callable<Integer> {
         if (hasSentinels && jvmCount.isPresent())
             throw CommandFailedException.usage(
                     "--sentinels runs each node in its own process. Remove --jvms.");
-        boolean clustered =
-                parseYesNo(clusterMode.orElse(hasSentinels || managed.isPresent() ? "no" : "yes"));
+        boolean clustered = parseYesNo(clusterMode.orElse(isClusterByDefault() ? "yes" : "no"));
         int masters = masterCount.orElse(clustered ? 3 : 1);
         if (!clustered && masters > 1)
             throw CommandFailedException.usage(
@@ -439,6 +527,11 @@ public final class UpCommand implements Callable<Integer> {
                 replicasPerMaster,
                 sentinelCount,
                 Duration.ofMillis(downAfterMillis));
+    }
+
+    private boolean isClusterByDefault() {
+        if (sentinelCount > 0 || managed.isPresent()) return false;
+        return !files.lackClusterMode() || likeOption.isPresent() || masterCount.orElse(1) > 1;
     }
 
     private static void checkAnnouncedPorts(ClusterPlan plan, List<List<String>> extraDirectives) {
@@ -468,13 +561,14 @@ public final class UpCommand implements Callable<Integer> {
         boolean hasOtherOptions =
                 spec.commandLine().getParseResult().matchedOptions().stream()
                         .anyMatch(option -> !RESUME_OPTIONS.contains(option.longestName()));
-        if (hasOtherOptions || !rest.isEmpty()) return Optional.empty();
+        if (hasOtherOptions || !rest.isEmpty() || files.arePresent()) return Optional.empty();
         return StateFile.read(clusterOption.directory())
                 .filter(state -> state.members().stream().allMatch(m -> m.process().isEmpty()));
     }
 
     private int resume(StateFile stoppedCluster, PrintWriter out) throws InterruptedException {
         var progress = new LaunchProgress(out);
+        LaunchRegistry.add(clusterOption.directory());
         NodeRestarter.renewCertificates(clusterOption, out);
         progress.step(
                 "Starting the %s nodes in %s again"
@@ -538,7 +632,10 @@ public final class UpCommand implements Callable<Integer> {
 
     private void checkNoCluster() {
         var state = StateFile.read(clusterOption.directory());
-        if (state.isEmpty()) return;
+        if (state.isEmpty()) {
+            clusterOption.requireNoAbandonedNodes();
+            return;
+        }
         List<LaunchedMember> members = state.get().members();
         long runningCount = members.stream().filter(m -> m.process().isPresent()).count();
         String summary =

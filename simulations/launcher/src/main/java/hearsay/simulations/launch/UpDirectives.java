@@ -60,9 +60,8 @@ final class UpDirectives {
                 .toList();
     }
 
-    /// @return each directive's name and values, in order
-    /// @throws CommandFailedException if a directive is unknown or reserved for `up`
-    static List<List<String>> parse(List<String> args, NodeKind program) {
+    /// Returns each directive's name and values, in order.
+    static List<List<String>> parse(List<String> args) {
         List<List<String>> directives = new ArrayList<>();
         for (String arg : args) {
             if (arg.startsWith("--")) {
@@ -77,7 +76,9 @@ final class UpDirectives {
             }
         }
         directives.forEach(UpDirectives::convertNodeTimeout);
-        return complete(directives, program);
+        for (List<String> directive : directives)
+            if (directive.getFirst().equals(USER)) splitRules(directive);
+        return directives;
     }
 
     /// Accepts a unit in `--cluster-node-timeout`, as the other commands with that option do.
@@ -92,6 +93,8 @@ final class UpDirectives {
     }
 
     /// Checks directives, and returns them with the login that replicas need.
+    ///
+    /// @throws CommandFailedException if a directive is unknown or reserved for `up`
     static List<List<String>> complete(List<List<String>> given, NodeKind program) {
         List<List<String>> directives = new ArrayList<>();
         for (List<String> directive : given) directives.add(new ArrayList<>(directive));
@@ -146,12 +149,15 @@ final class UpDirectives {
                                         .formatted(user)));
     }
 
+    static boolean isKnown(String name) {
+        return name.equals(RENAME)
+                || name.equals(USER)
+                || hearsay.node.config.Directives.find(name) != null;
+    }
+
     /// A real server knows its own directives best, and names a wrong one when it starts.
     private static void check(String name, NodeKind program) {
-        if (program.isHearsay()
-                && !name.equals(RENAME)
-                && !name.equals(USER)
-                && hearsay.node.config.Directives.find(name) == null)
+        if (program.isHearsay() && !isKnown(name))
             throw CommandFailedException.usage(
                     "'--%s' is neither an option of up (see %s up --help) nor a directive of Redis 7.2."
                             .formatted(name, ProgramName.NAME));

@@ -1,5 +1,6 @@
 package hearsay.simulations.process;
 
+import java.util.Optional;
 import hearsay.simulations.binary.BusProtection;
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.console.CommandFailedException;
@@ -110,8 +111,13 @@ public final class PendingLaunch {
     }
 
     /// Replaces redis-server and redis-sentinel in all later starts of a cluster's processes.
-    public static void setServerProgram(Path directory, String program) throws IOException {
-        Files.writeString(directory.resolve(SERVER_PROGRAM_FILE), program);
+    ///
+    /// @param program empty for those on the PATH
+    public static void setServerProgram(Path directory, Optional<String> program)
+            throws IOException {
+        Path file = directory.resolve(SERVER_PROGRAM_FILE);
+        if (program.isPresent()) Files.writeString(file, program.get());
+        else Files.deleteIfExists(file);
     }
 
     /// Returns whether a cluster's redis-server needs permission for a bus without TLS.

@@ -1,5 +1,6 @@
 package hearsay.simulations.process;
 
+import hearsay.simulations.testbed.FileLine;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -113,8 +114,13 @@ public record ProcessDirectory(Path path) {
     public NodeAccess access() {
         Optional<TlsFiles> tls =
                 ClusterCertificates.of(clusterDirectory()).map(ClusterCertificates::client);
-        // Launched Sentinels have no users configured.
-        if (Files.exists(path.resolve(SENTINEL_CONFIGURATION))) return new NodeAccess("", "", tls);
+        if (Files.exists(path.resolve(SENTINEL_CONFIGURATION)))
+            return new NodeAccess(
+                    valueOf(NodeKind.SENTINEL, "sentinel sentinel-user").orElse(""),
+                    valueOf(NodeKind.SENTINEL, "sentinel sentinel-pass")
+                            .or(() -> valueOf(NodeKind.SENTINEL, "requirepass"))
+                            .orElse(""),
+                    tls);
         NodeAccess credentials = credentials().orElseGet(NodeAccess::fromEnvironment);
         return new NodeAccess(credentials.user(), credentials.password(), tls);
     }
@@ -122,15 +128,18 @@ public record ProcessDirectory(Path path) {
     /// Returns the configured credentials; empty if the node is not known to require any.
     Optional<NodeAccess> credentials() {
         return AccessFile.read(clusterDirectory())
-                .or(() -> password().map(value -> new NodeAccess("", value, Optional.empty())));
+                .or(() ->
+                        valueOf(NodeKind.HEARSAY, "requirepass")
+                                .map(value -> new NodeAccess("", value, Optional.empty())));
     }
 
     private Path clusterDirectory() {
         return path.toAbsolutePath().resolveSibling("");
     }
 
-    private Optional<String> password() {
-        List<String> args = readDirective(NodeKind.HEARSAY, "requirepass");
+    /// Returns the first argument of a directive, unless that is absent or empty.
+    public Optional<String> valueOf(NodeKind kind, String name) {
+        List<String> args = readDirective(kind, name);
         return args.isEmpty() || args.getFirst().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new String(args.getFirst().getBytes(ISO_8859_1), UTF_8));
@@ -159,6 +168,19 @@ public record ProcessDirectory(Path path) {
             if (!line.startsWith(name + " ")) lines.add(line);
         if (!args.isEmpty()) lines.add(name + " " + String.join(" ", args));
         replace(file, lines);
+    }
+
+    /// Replaces directives in redis.conf, or adds them.
+    public void change(List<FileLine> changes) throws IOException {
+        List<String> lines = new ArrayList<>(Files.readAllLines(configFile(), ISO_8859_1));
+        lines.removeIf(line -> {
+            List<String> words = ConfigTokenizer.split(line);
+            return words != null
+                    && !words.isEmpty()
+                    && changes.stream().anyMatch(change -> change.setsTheSameAs(words));
+        });
+        changes.forEach(change -> lines.add(change.text()));
+        replace(configFile(), lines);
     }
 
     /// Updates the paths in the configuration file if the directory has moved since the file was

@@ -1,5 +1,6 @@
 package hearsay.simulations.process;
 
+import hearsay.simulations.program.NodeKind;
 import hearsay.client.connection.Reply;
 import hearsay.gossip.migration.MigrationDialect;
 import hearsay.gossip.migration.OtherDatabases;
@@ -128,7 +129,9 @@ public class ProcessOperator implements Operator {
 
     @Override
     public String masterNameOf(int port) {
-        return SentinelProcesses.MASTER_NAME;
+        return new ProcessDirectory(member(port).directory(directory))
+                .valueOf(NodeKind.SENTINEL, "sentinel monitor")
+                .orElse(SentinelProcesses.MASTER_NAME);
     }
 
     @Override

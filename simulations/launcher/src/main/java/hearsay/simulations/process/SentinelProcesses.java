@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 /// @param hostOf returns the address of each node and Sentinel, by port
 /// @param firstPort the first Sentinel's port; the others follow consecutively
 /// @param nodes the nodes whose masters they monitor
+/// @param lastDirectives the end of each sentinel.conf
 public record SentinelProcesses(
         Path directory,
         IntFunction<String> hostOf,
@@ -31,7 +32,8 @@ public record SentinelProcesses(
         int parallelSyncs,
         long downAfterMillis,
         long failoverTimeoutMillis,
-        String firstMasterName) {
+        String firstMasterName,
+        List<List<String>> lastDirectives) {
 
     /// The name under which the master is monitored.
     public static final String MASTER_NAME = "mymaster";
@@ -161,6 +163,7 @@ public record SentinelProcesses(
                             "sentinel",
                             "announce-port",
                             Integer.toString(nodePort + peerPortOffset)));
+        directives.addAll(lastDirectives);
         return directives;
     }
 
@@ -176,6 +179,7 @@ public record SentinelProcesses(
         directives.add(sentinel("down-after-milliseconds", master, Long.toString(downAfterMillis)));
         directives.add(sentinel("failover-timeout", master, Long.toString(failoverTimeoutMillis)));
         directives.add(sentinel("parallel-syncs", master, Integer.toString(parallelSyncs)));
+        if (lastDirectives.stream().anyMatch(line -> line.contains("auth-pass"))) return directives;
         directoryOf(masterPort)
                 .credentials()
                 .ifPresent(credentials -> {

@@ -47,10 +47,12 @@ public record StateFile(
     /// Replaces the file atomically, so that no process reads a partial state.
     public void write(Path directory) {
         LocalSystem.replaceAtomically(directory.resolve(FILE_NAME), lines());
+        LaunchRegistry.update(directory, this);
     }
 
     public static void delete(Path directory) throws IOException {
         Files.deleteIfExists(directory.resolve(FILE_NAME));
+        LaunchRegistry.remove(directory);
     }
 
     /// Returns a copy in which the restarted node has its new process.

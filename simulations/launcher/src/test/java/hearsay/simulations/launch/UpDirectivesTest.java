@@ -130,11 +130,13 @@ class UpDirectivesTest {
 
     @Test
     void a_real_server_may_get_a_directive_that_our_nodes_do_not_know() {
-        assertThat(UpDirectives.parse(List.of("--newer", "1"), NodeKind.REDIS_SERVER))
+        assertThat(
+                        UpDirectives.complete(
+                                UpDirectives.parse(List.of("--newer", "1")), NodeKind.REDIS_SERVER))
                 .containsExactly(List.of("newer", "1"));
     }
 
     private static List<List<String>> parse(List<String> args) {
-        return UpDirectives.parse(args, NodeKind.HEARSAY);
+        return UpDirectives.complete(UpDirectives.parse(args), NodeKind.HEARSAY);
     }
 }

@@ -114,6 +114,11 @@ final class LoggedProcesses implements Processes {
     }
 
     @Override
+    public void reconfigure(int port, List<String> directives) {
+        processes.reconfigure(port, directives);
+    }
+
+    @Override
     public void replaceDisk(int port) {
         processes.replaceDisk(port);
     }

@@ -1,5 +1,7 @@
 package hearsay.simulations.binary;
 
+import hearsay.simulations.testbed.FileLine;
+import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -146,9 +148,20 @@ public final class BinaryServer {
         return launch.program()
                 .start(
                         workspace.root(),
-                        configuration.arguments(file, launch.isSentinel()),
+                        argumentsFor(file, configuration),
                         FIRST_PID + PIDS_PER_START * launch.startCount(),
                         launch.seed());
+    }
+
+    /// The options of the simulator come last, so that they win.
+    private List<String> argumentsFor(Path file, ServerConfiguration configuration) {
+        var arguments = new ArrayList<>(configuration.arguments(file, launch.isSentinel()));
+        for (String line : launch.overrides().reversed()) {
+            var words = new ArrayList<>(FileLine.parse(line, "", 0).words());
+            words.set(0, "--" + words.getFirst());
+            arguments.addAll(1, words);
+        }
+        return arguments;
     }
 
     // Observation.

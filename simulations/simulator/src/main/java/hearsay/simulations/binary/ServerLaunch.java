@@ -9,6 +9,7 @@ import java.util.Optional;
 /// @param directory the directory on the simulated disk in which the server works
 /// @param directives the configuration of a cluster node; empty for any other server, which has its
 ///   redis.conf or sentinel.conf on the disk
+/// @param overrides lines that follow its configuration
 /// @param monitoredMasters the names of the masters of a Sentinel; empty for any other server
 /// @param startCount 1 for the first process of the host
 public record ServerLaunch(
@@ -16,6 +17,7 @@ public record ServerLaunch(
         String name,
         String directory,
         Optional<String> directives,
+        List<String> overrides,
         List<String> monitoredMasters,
         int startCount,
         long seed,

@@ -62,7 +62,8 @@ public record InvariantContext(
         return of(world, convergenceTimeoutNanos, List.of());
     }
 
-    /// @param faults may change settings with CONFIG SET; the checks then allow the longest times
+    /// @param faults may change settings with CONFIG SET or a restart; the checks then allow the
+    ///   longest times
     public static InvariantContext of(
             World world, long convergenceTimeoutNanos, List<Fault> faults) {
         var plan = world.plan();
@@ -102,6 +103,10 @@ public record InvariantContext(
         var initial = world.plan().directives().get(name);
         values.accept(initial == null ? defaultValue : Long.parseLong(initial));
         var change = Pattern.compile("(?i)CONFIG\\s+SET\\s.*" + name + "\\s+(\\d{1,9})");
+        for (Fault fault : faults)
+            for (String line : fault.directives())
+                if (line.matches(name + " \\d{1,9}"))
+                    values.accept(Long.parseLong(line.substring(name.length() + 1)));
         for (Fault fault : faults)
             if (fault instanceof Fault.Order order)
                 change.matcher(order.command())

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 ///
 /// ```
 /// like = "nodes.txt"          input as for `hearsay review`; relative to the scenario, or absolute
+/// like = [redis.conf, sentinel.conf]
 /// places = "places.txt"       the machine and zone of each address
 /// ```
 final class ClusterModelReader {
@@ -49,17 +50,22 @@ final class ClusterModelReader {
         }
 
         var model =
-                world.read(
+                world.readAll(
                         "like",
                         ClusterReader.Model.NONE,
-                        name ->
+                        names ->
                                 validate(
                                         clusterReader.read(
-                                                resolve(world, "like", scenario, name),
+                                                names.stream()
+                                                        .map(name ->
+                                                                resolve(
+                                                                        world, "like", scenario,
+                                                                        name))
+                                                        .toList(),
                                                 locationsFile,
                                                 firstPort,
                                                 ScenarioTargets.of(world.peekAtRoot(), scenario))));
-        if (model.group().isPresent() || model.isOnlyData()) return model;
+        if (model.group().isPresent() || model.listsNoMembers()) return model;
         // Fail now: without nodes, every fault that names a node or a zone would be reported too.
         if (model.nodes().isEmpty()) world.errors().throwIfAny();
         for (String key : world.presentKeys(CONFLICTING_KEYS))
@@ -97,7 +103,7 @@ final class ClusterModelReader {
     }
 
     private static ClusterReader.Model validate(ClusterReader.Model model) {
-        if (model.isOnlyData()) return model;
+        if (model.listsNoMembers()) return model;
         List<ObservedNode> nodes = model.nodes();
         if (nodes.isEmpty())
             throw new IllegalArgumentException("that cluster has no nodes; expected at least one");

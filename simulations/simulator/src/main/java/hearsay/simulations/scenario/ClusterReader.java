@@ -1,5 +1,7 @@
 package hearsay.simulations.scenario;
 
+import java.util.function.Consumer;
+import hearsay.simulations.fault.Topology;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.world.Location;
 import hearsay.simulations.world.ObservedNode;
@@ -31,6 +33,7 @@ public interface ClusterReader {
     /// @param group present if it has Sentinels
     /// @param data present if the input has INFO with `used_memory`; throws
     ///   [IllegalArgumentException] if that cannot be used
+    /// @param kindOfFiles present for configuration files, which list no members
     record Model(
             List<ObservedNode> nodes,
             Optional<ServerVersion> version,
@@ -39,7 +42,8 @@ public interface ClusterReader {
             List<SortedMap<String, String>> shown,
             Optional<SentinelGroup> group,
             Original original,
-            Optional<Supplier<ReportedData>> data) {
+            Optional<Supplier<ReportedData>> data,
+            Optional<Topology.Kind> kindOfFiles) {
 
         static final Model NONE =
                 new Model(
@@ -50,6 +54,7 @@ public interface ClusterReader {
                         List.of(),
                         Optional.empty(),
                         Original.NONE,
+                        Optional.empty(),
                         Optional.empty());
 
         /// Returns the value of the first server that shows a setting.
@@ -63,8 +68,9 @@ public interface ClusterReader {
             return directives.containsKey(name) || shownValue(name).isPresent();
         }
 
-        boolean isOnlyData() {
-            return nodes.isEmpty() && data.isPresent();
+        /// Returns whether the scenario must add the topology.
+        boolean listsNoMembers() {
+            return nodes.isEmpty() && (data.isPresent() || kindOfFiles.isPresent());
         }
     }
 
@@ -80,20 +86,26 @@ public interface ClusterReader {
             List<String> options,
             List<Location> places) {}
 
-    /// @param file the description of the cluster
+    /// @param files the description of the cluster, or several configuration files
     /// @param locationsFile the file that maps each address to a machine and a zone
     /// @throws IllegalArgumentException if the input is invalid, stating what was recognized and
     ///   what was expected
-    Model read(Path file, Optional<Path> locationsFile, int firstPort, ScenarioTargets targets);
+    Model read(
+            List<Path> files, Optional<Path> locationsFile, int firstPort, ScenarioTargets targets);
+
+    /// Returns a reader that passes each file that the input includes to [ReadOptions#fileCheck].
+    default ClusterReader checking(Consumer<Path> fileCheck) {
+        return this;
+    }
 
     /// Returns the reader on the class path, or a fallback that reports that there is none.
     static ClusterReader load() {
         return ServiceLoader.load(ClusterReader.class, ClusterReader.class.getClassLoader())
                 .findFirst()
-                .orElse((file, locationsFile, firstPort, targets) -> {
+                .orElse((files, locationsFile, firstPort, targets) -> {
                     throw new IllegalArgumentException(
                             "this program cannot read "
-                                    + file
+                                    + files.getFirst()
                                     + "; use nodes { … }, or run it with ./hearsay sim");
                 });
     }

@@ -14,7 +14,6 @@ import hearsay.simulations.syntax.SpellingSuggester;
 import hearsay.simulations.world.NodeOverrides;
 import hearsay.simulations.world.SentinelPlan;
 import hearsay.simulations.world.WorldPlan;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -114,7 +113,8 @@ final class DirectiveReader {
         version.ifPresent(each -> text.append("hearsay-version " + each.id() + "\n"));
         for (String value : values) text.append(name).append(' ').append(value).append('\n');
         try {
-            RedisConf.read(commandLine(text.toString()), NO_FILES, DirectiveReader::isCommand);
+            RedisConf.read(
+                    commandLine(text.toString()), ConfigFiles.NONE, DirectiveReader::isCommand);
             return Optional.empty();
         } catch (ConfigException e) {
             return Optional.of(name + ": " + extractReason(e));
@@ -155,7 +155,7 @@ final class DirectiveReader {
                 SentinelPlan.NONE.withOptions(options).monitorConfig("master", "10.0.0.1", 6379);
         try {
             SentinelConf.read(
-                    RedisConf.readSentinel(commandLine(text), NO_FILES, command -> true),
+                    RedisConf.readSentinel(commandLine(text), ConfigFiles.NONE, command -> true),
                     SentinelMachine.NONE);
             return Optional.empty();
         } catch (ConfigException e) {
@@ -188,32 +188,4 @@ final class DirectiveReader {
         lines.removeIf(line -> line.startsWith("("));
         return lines.isEmpty() ? "refused" : lines.getLast();
     }
-
-    private static final ConfigFiles NO_FILES =
-            new ConfigFiles() {
-                @Override
-                public String workingDirectory() {
-                    return "/";
-                }
-
-                @Override
-                public String read(String path) throws IOException {
-                    throw new IOException("No such file or directory");
-                }
-
-                @Override
-                public List<String> glob(String pattern) {
-                    return List.of();
-                }
-
-                @Override
-                public String readStandardInput() {
-                    return "";
-                }
-
-                @Override
-                public String resolveDirectory(String path) {
-                    return path;
-                }
-            };
 }

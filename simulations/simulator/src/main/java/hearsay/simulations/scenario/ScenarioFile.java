@@ -269,12 +269,15 @@ public final class ScenarioFile {
     }
 
     private ClusterReader.Model readCluster(
-            Path nodes, Optional<Path> places, int firstPort, ScenarioTargets targets) {
-        options.fileCheck().accept(nodes);
+            List<Path> files, Optional<Path> places, int firstPort, ScenarioTargets targets) {
+        files.forEach(options.fileCheck());
         places.ifPresent(options.fileCheck());
         return copies.computeIfAbsent(
-                List.of(nodes, places, firstPort, targets),
-                unused -> ClusterReader.load().read(nodes, places, firstPort, targets));
+                List.of(files, places, firstPort, targets),
+                unused ->
+                        ClusterReader.load()
+                                .checking(options.fileCheck())
+                                .read(files, places, firstPort, targets));
     }
 
     private SortedMap<String, String> readFixSettings(

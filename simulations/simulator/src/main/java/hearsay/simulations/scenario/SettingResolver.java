@@ -158,7 +158,9 @@ final class SettingResolver {
         }
         copy.group()
                 .map(ClusterReader.SentinelGroup::priorities)
-                .filter(priorities -> !priorities.equals(plan.sentinelPlan().priorities()))
+                .filter(priorities ->
+                        !copy.listsNoMembers()
+                                && !priorities.equals(plan.sentinelPlan().priorities()))
                 .ifPresent(priorities -> replaced.put("replica-priority", priorities.toString()));
         return replaced;
     }

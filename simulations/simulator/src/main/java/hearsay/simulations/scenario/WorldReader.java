@@ -1,5 +1,6 @@
 package hearsay.simulations.scenario;
 
+import hearsay.simulations.fault.Topology;
 import hearsay.node.proxy.OldConnections;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.fault.Latency;
@@ -73,20 +74,31 @@ final class WorldReader {
             Origin fileOrigin,
             ClusterReader clusterReader) {
         var defaults = WorldPlan.DEFAULT;
-        boolean isStandalone = world.flag("standalone", false);
+        int firstPort = world.integer("first-port", defaults.firstPort());
+        var model = ClusterModelReader.read(world, scenario, clusterReader, firstPort);
+        boolean isStandalone =
+                world.flag(
+                        "standalone",
+                        model.kindOfFiles().equals(Optional.of(Topology.Kind.STANDALONE))
+                                && Stream.of(
+                                                "masters",
+                                                "sentinels",
+                                                "managed",
+                                                "nodes",
+                                                "kubernetes")
+                                        .noneMatch(world::has));
         int statedMasters =
                 world.integer(
                         "masters", isStandalone || world.has("managed") ? 1 : defaults.masters());
         int statedReplicas = world.integer("replicas", defaults.replicas());
-        int firstPort = world.integer("first-port", defaults.firstPort());
         int machines = world.integer("machines", defaults.layout().machines());
-        var model = ClusterModelReader.read(world, scenario, clusterReader, firstPort);
         var settings = new SettingResolver(world, fileOrigin, model);
         Duration nodeTimeout = settings.nodeTimeout(world);
         List<ObservedNode> modelNodes = model.nodes();
         Optional<SentinelGroup> group = model.group();
         int masters = group.isPresent() ? 1 : statedMasters;
-        int replicas = group.map(real -> real.priorities().size()).orElse(statedReplicas);
+        Optional<SentinelGroup> listed = group.filter(unused -> !model.listsNoMembers());
+        int replicas = listed.map(real -> real.priorities().size()).orElse(statedReplicas);
         var zones = world.read("zones", ClusterModelReader.zones(model), WorldReader::parseZones);
         var version =
                 settings.choose(
@@ -126,7 +138,10 @@ final class WorldReader {
         Duration downAfter = settings.defaultDownAfter(nodeTimeout);
         ScenarioSection sentinels = world.section("sentinels");
         int sentinelCount =
-                group.map(SentinelGroup::sentinels).orElse(sentinels.integer("count", 0));
+                listed.map(SentinelGroup::sentinels)
+                        .orElse(
+                                sentinels.integer(
+                                        "count", group.map(SentinelGroup::sentinels).orElse(0)));
         var sentinelPlan =
                 world.build(() ->
                                 readSentinels(sentinels, sentinelCount, downAfter, group, settings))

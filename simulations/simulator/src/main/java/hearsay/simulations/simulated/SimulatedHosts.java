@@ -1,5 +1,7 @@
 package hearsay.simulations.simulated;
 
+import hearsay.simulations.testbed.FileLine;
+import java.util.List;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.disk.DiskSpeed;
 import hearsay.simulations.fault.Latency;
@@ -58,6 +60,11 @@ public record SimulatedHosts(World world) implements Processes, Machines {
     @Override
     public void resume(int port) {
         world.host(port).resume();
+    }
+
+    @Override
+    public void reconfigure(int port, List<String> directives) {
+        world.host(port).addDirectives(FileLine.asOverrides(directives));
     }
 
     @Override

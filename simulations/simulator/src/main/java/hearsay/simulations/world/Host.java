@@ -1,5 +1,8 @@
 package hearsay.simulations.world;
 
+import java.util.stream.Collectors;
+import java.util.ArrayList;
+import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import hearsay.gossip.member.Member;
@@ -100,6 +103,7 @@ public final class Host {
     private final SimulatedDisk disk;
     private final RefusalLog refusals;
     private final Set<Doubt> doubts = new LinkedHashSet<>();
+    private final List<String> addedDirectives = new ArrayList<>();
     private Optional<ServerVersion> version = Optional.empty();
     private Optional<ServerProgram> program = Optional.empty();
     private Runnable beforeNextStart = () -> {};
@@ -205,9 +209,19 @@ public final class Host {
         return version;
     }
 
-    /// Returns the line of configuration for [#version], or an empty string.
-    String versionDirective() {
-        return version.map(each -> "hearsay-version " + each.id() + "\n").orElse("");
+    /// Adds lines to the end of the configuration of future processes.
+    public void addDirectives(List<String> lines) {
+        addedDirectives.addAll(lines);
+    }
+
+    List<String> addedDirectives() {
+        return List.copyOf(addedDirectives);
+    }
+
+    /// Returns the end of a modelled process's configuration: the added lines, and the [#version].
+    String lastDirectives() {
+        return addedDirectives.stream().map(line -> line + "\n").collect(Collectors.joining())
+                + version.map(each -> "hearsay-version " + each.id() + "\n").orElse("");
     }
 
     /// Sets the real server that future processes run, until a version is set.

@@ -203,11 +203,11 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
     }
 
     private LoadedConfig loadConfig(@Nullable String directives) {
-        String version = host.versionDirective();
+        String last = host.lastDirectives();
         var line =
                 directives == null
-                        ? new CommandLine(Optional.of(Host.REDIS_CONF), false, version)
-                        : new CommandLine(Optional.empty(), false, directives + version);
+                        ? new CommandLine(Optional.of(Host.REDIS_CONF), false, last)
+                        : new CommandLine(Optional.empty(), false, directives + last);
         return RedisConf.read(line, new SimulatedConfigFiles(disk), Commands::isKnown);
     }
 

@@ -85,7 +85,7 @@ final class SimulatedSentinel implements SimulatedProcess, SentinelListener {
         var config =
                 RedisConf.readSentinel(
                         new CommandLine(
-                                Optional.of(Host.SENTINEL_CONF), false, host.versionDirective()),
+                                Optional.of(Host.SENTINEL_CONF), false, host.lastDirectives()),
                         new SimulatedConfigFiles(disk),
                         command -> true);
         var machine = dns == null ? SentinelMachine.NONE : new ResolvingMachine(host, dns);

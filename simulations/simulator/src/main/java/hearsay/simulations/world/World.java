@@ -418,6 +418,7 @@ public final class World implements AutoCloseable {
                                 host.name(),
                                 SimulatedConfigFiles.DATA_DIR,
                                 isCluster() ? Optional.of(directives(host)) : Optional.empty(),
+                                host.addedDirectives(),
                                 isSentinel ? masterNames : List.of(),
                                 host.startCount(),
                                 rng.nextLong(),

@@ -179,6 +179,7 @@ class KernelContractIT {
                                     "/data",
                                     Optional.empty(),
                                     List.of(),
+                                    List.of(),
                                     startCount,
                                     seed,
                                     new ServerLaunch.Observation(List.of(), false)),

@@ -51,11 +51,7 @@ public final class EmbeddedHosting implements Hosting {
                 ports ->
                         new HostedServers(
                                 new EmbeddedServers(
-                                        ports,
-                                        replicas,
-                                        masterName,
-                                        downAfterMillis,
-                                        AccessSettings.of(common)),
+                                        ports, replicas, masterName, downAfterMillis, common),
                                 replicas,
                                 masterName));
     }
@@ -69,8 +65,7 @@ public final class EmbeddedHosting implements Hosting {
                 common,
                 ports ->
                         new HostedManagedPrimary(
-                                new EmbeddedManagedPrimary(
-                                        ports, downAfterMillis, choice, AccessSettings.of(common)),
+                                new EmbeddedManagedPrimary(ports, downAfterMillis, choice, common),
                                 choice));
     }
 

@@ -1,5 +1,7 @@
 package hearsay.simulations.embedded;
 
+import hearsay.simulations.testbed.FileLine;
+import java.util.List;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.fault.InvalidFaultException;
 import hearsay.simulations.fault.Latency;
@@ -180,6 +182,12 @@ final class EmbeddedMachines implements Processes, Machines {
     private Effect counted(UnaryOperator<Runnable> fault, String whyNoHits) {
         var hits = new HitCounter(backend.eventLog());
         return new Effect(fault.apply(hits::hit), hits::count, whyNoHits);
+    }
+
+    @Override
+    public void reconfigure(int port, List<String> directives) {
+        for (String line : FileLine.asOverrides(directives))
+            backend.node(port).home().append(NodeHome.REDIS_CONF, line + "\n");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package hearsay.simulations.embedded;
 
+import hearsay.simulations.hosting.Hosting.Common;
 import hearsay.node.host.HostedPrimary;
 import hearsay.node.net.TcpLinks;
 import hearsay.node.proxy.ManagedPrimary;
@@ -29,13 +30,13 @@ final class EmbeddedManagedPrimary extends EmbeddedServers implements ManagedBac
             List<Integer> ports,
             int downAfterMillis,
             OldConnections oldConnections,
-            AccessSettings access) {
+            Common common) {
         super(
                 ports.subList(ADDRESS_COUNT, ports.size()),
                 ports.size() - ADDRESS_COUNT - 1,
                 "none",
                 downAfterMillis,
-                access);
+                common);
         primaryPort = ports.get(0);
         readerPort = ports.get(1);
         this.downAfterMillis = downAfterMillis;

@@ -1,5 +1,6 @@
 package hearsay.simulations.embedded;
 
+import hearsay.simulations.hosting.Hosting.Common;
 import hearsay.gossip.model.NodeId;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.group.CommonDirectives;
@@ -17,6 +18,7 @@ import java.util.random.RandomGenerator;
 class EmbeddedServers extends EmbeddedBackend {
 
     private final int serverCount;
+    private final Common common;
     private final String masterName;
     private final int downAfterMillis;
     private final RandomGenerator random = RandomGenerator.of("L64X128MixRandom");
@@ -26,8 +28,9 @@ class EmbeddedServers extends EmbeddedBackend {
             int replicas,
             String masterName,
             int downAfterMillis,
-            AccessSettings access) {
-        super(createNodes(ports, 1 + replicas), access);
+            Common common) {
+        super(createNodes(ports, 1 + replicas), AccessSettings.of(common));
+        this.common = common;
         serverCount = 1 + replicas;
         this.masterName = masterName;
         this.downAfterMillis = downAfterMillis;
@@ -88,7 +91,7 @@ class EmbeddedServers extends EmbeddedBackend {
 
     private String sentinelConf(EmbeddedNode sentinel) {
         int master = nodes().getFirst().port();
-        int quorum = sentinels().size() / 2 + 1;
+        int quorum = common.quorumOf(sentinels().size());
         var conf = new StringBuilder(access().portDirectives(sentinel.port()));
         conf.append("bind 127.0.0.1\ndir %s\n".formatted(NodeHome.DIRECTORY));
         conf.append("sentinel myid %s\n".formatted(sentinel.id().hex()));
@@ -101,6 +104,7 @@ class EmbeddedServers extends EmbeddedBackend {
         int failoverTimeoutMillis = CommonDirectives.FAILOVER_TIMEOUT_FACTOR * downAfterMillis;
         conf.append(
                 "sentinel failover-timeout %s %s\n".formatted(masterName, failoverTimeoutMillis));
+        common.sentinelConf(masterName).forEach(line -> conf.append(line).append('\n'));
         for (var replica : servers().subList(1, serverCount)) {
             conf.append(
                     "sentinel known-replica %s %s %s\n"

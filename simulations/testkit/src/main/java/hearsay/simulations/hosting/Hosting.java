@@ -16,12 +16,37 @@ public interface Hosting {
     /// @param lastPort the highest allowed port
     /// @param users ACL users, in `ACL SETUSER` syntax
     /// @param certificate the certificate that nodes present to clients, or null for plain TCP
+    /// @param monitor the settings of the test's sentinel.conf, or null
     record Common(
             List<String> redisConf,
             int firstPort,
             int lastPort,
             List<String> users,
-            @Nullable ShownCertificate certificate) {}
+            @Nullable ShownCertificate certificate,
+            IncludedFiles.@Nullable Monitor monitor) {
+
+        public Common(
+                List<String> redisConf,
+                int firstPort,
+                int lastPort,
+                List<String> users,
+                @Nullable ShownCertificate certificate) {
+            this(redisConf, firstPort, lastPort, users, certificate, null);
+        }
+
+        public int quorumOf(int sentinels) {
+            return monitor == null ? sentinels / 2 + 1 : monitor.quorum();
+        }
+
+        /// Returns the last lines of each sentinel.conf.
+        public List<String> sentinelConf(String masterName) {
+            List<String> options = monitor == null ? List.of() : monitor.options();
+            return options.stream()
+                    .map(option -> option.split(" ", 2))
+                    .map(parts -> String.join(" ", "sentinel", parts[0], masterName, parts[1]))
+                    .toList();
+        }
+    }
 
     /// The properties of the nodes' server certificate.
     ///

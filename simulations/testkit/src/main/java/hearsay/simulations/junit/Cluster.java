@@ -67,9 +67,11 @@ public final class Cluster extends NodeSet<ClusterNode> {
     /// Starts separate processes on the given ports, or with ACL users.
     public static Cluster start(
             ClusterOptions options, Ports ports, Protection protection, Processes processes) {
-        var common = protection.toCommon(options.redisConf(), ports, options.nodes());
-        var login = ApplicationLogin.of(protection.users(), options.redisConf());
-        return translateTimeout(() -> new Cluster(start(options, common, processes), login));
+        var files = HostingLoader.readFiles(options.redisConf(), processes);
+        var common = protection.toCommon(files, ports, options.nodes());
+        var login = ApplicationLogin.of(protection.users(), common.redisConf());
+        return translateTimeout(
+                () -> new Cluster(start(options.withDefaultsOf(files), common, processes), login));
     }
 
     private static ClusterGroup start(ClusterOptions options, Common common, Processes processes) {

@@ -1,5 +1,6 @@
 package hearsay.simulations.junit;
 
+import hearsay.simulations.hosting.IncludedFiles;
 import java.util.List;
 
 /// The configuration of a test cluster.
@@ -23,6 +24,13 @@ public record ClusterOptions(
             throw new IllegalArgumentException(
                     "nodeTimeoutMillis must be at least 1, but was " + nodeTimeoutMillis);
         redisConf = List.copyOf(redisConf);
+    }
+
+    /// Takes the timeout from the included files, unless the test has changed it.
+    ClusterOptions withDefaultsOf(IncludedFiles.Settings files) {
+        return files.nodeTimeoutMillis() == 0 || nodeTimeoutMillis != DEFAULT.nodeTimeoutMillis
+                ? this
+                : new ClusterOptions(masters, replicas, files.nodeTimeoutMillis(), redisConf);
     }
 
     int nodes() {

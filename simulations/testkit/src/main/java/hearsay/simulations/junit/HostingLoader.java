@@ -1,5 +1,7 @@
 package hearsay.simulations.junit;
 
+import hearsay.simulations.hosting.IncludedFiles;
+import java.util.List;
 import hearsay.simulations.hosting.Experiments;
 import hearsay.simulations.hosting.Hosting;
 import hearsay.simulations.hosting.Launching;
@@ -38,6 +40,20 @@ final class HostingLoader {
     static Hosting hosting() {
         var simulated = SIMULATED.get();
         return simulated == null ? realHosting() : simulated;
+    }
+
+    /// Returns a test's directives with those of the files that they include, and prints what was
+    /// left out of these.
+    static IncludedFiles.Settings readFiles(List<String> redisConf, Processes processes) {
+        if (redisConf.stream().noneMatch(line -> line.matches("(?is)\\s*include\\s.*")))
+            return new IncludedFiles.Settings(redisConf, 0, null, "");
+        var reader =
+                (IncludedFiles)
+                        instantiate(
+                                IncludedFiles.IMPLEMENTATION, loaderOf(BundledClasses::ofNodes));
+        var settings = reader.read(redisConf, processes.hasRealServers());
+        if (!settings.changes().isEmpty()) System.err.println("Hearsay: " + settings.changes());
+        return settings;
     }
 
     /// Returns the launcher of separate processes.

@@ -47,8 +47,12 @@ public final class ManagedPrimary extends NodeSet<RedisNode> {
             Ports ports,
             Protection protection,
             Processes processes) {
-        var common = protection.toCommon(options.redisConf(), ports, options.portCount());
-        var login = ApplicationLogin.of(protection.users(), options.redisConf());
+        var common =
+                protection.toCommon(
+                        HostingLoader.readFiles(options.redisConf(), processes),
+                        ports,
+                        options.portCount());
+        var login = ApplicationLogin.of(protection.users(), common.redisConf());
         var oldConnections = options.oldConnections().keyword();
         var group =
                 translateTimeout(() ->

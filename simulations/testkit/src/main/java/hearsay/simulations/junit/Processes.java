@@ -63,6 +63,10 @@ public final class Processes {
 
     /// @param nodeCount the number of masters and replicas
     /// @throws IllegalArgumentException if these processes cannot have such nodes
+    boolean hasRealServers() {
+        return !server.isEmpty();
+    }
+
     Hosting hostingFor(int nodeCount, Hosting.Common common) {
         if (this == NONE) return HostingLoader.hosting();
         if (jvms > nodeCount)

@@ -1,5 +1,6 @@
 package hearsay.simulations.junit;
 
+import hearsay.simulations.hosting.IncludedFiles;
 import hearsay.simulations.hosting.Hosting.Common;
 import java.util.List;
 
@@ -38,13 +39,14 @@ public record Protection(List<String> users, boolean tls, ServerCertificate cert
     }
 
     /// Combines these settings with the other settings common to all nodes.
-    Common toCommon(List<String> redisConf, Ports ports, int nodes) {
+    Common toCommon(IncludedFiles.Settings settings, Ports ports, int nodes) {
         return new Common(
-                redisConf,
+                settings.redisConf(),
                 ports.first(),
                 ports.lastFor(nodes),
                 users,
-                tls ? certificate.spec() : null);
+                tls ? certificate.spec() : null,
+                settings.monitor());
     }
 
     /// Omits the passwords.

@@ -43,7 +43,9 @@ public final class Redis extends Nodes {
 
     private static Redis start(
             Processes processes, Protection protection, Ports ports, String... redisConf) {
-        var common = protection.toCommon(List.of(redisConf), ports, 1);
+        var common =
+                protection.toCommon(
+                        HostingLoader.readFiles(List.of(redisConf), processes), ports, 1);
         var login = ApplicationLogin.of(protection.users(), common.redisConf());
         return translateTimeout(() ->
                 new Redis(

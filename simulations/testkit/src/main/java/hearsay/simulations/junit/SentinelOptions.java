@@ -1,5 +1,6 @@
 package hearsay.simulations.junit;
 
+import hearsay.simulations.hosting.IncludedFiles;
 import java.util.List;
 
 /// The configuration of a master, its replicas and its Sentinels.
@@ -37,6 +38,27 @@ public record SentinelOptions(
             throw new IllegalArgumentException(
                     "downAfterMillis must be at least 1, but was " + downAfterMillis);
         redisConf = List.copyOf(redisConf);
+    }
+
+    /// Takes the name and the timeout from an included sentinel.conf, unless the test has changed
+    /// them.
+    SentinelOptions withDefaultsOf(IncludedFiles.Settings files) {
+        var monitor = files.monitor();
+        if (monitor == null) return this;
+        if (monitor.quorum() > sentinels)
+            throw new IllegalArgumentException(
+                    "sentinels must be at least the file's quorum of "
+                            + monitor.quorum()
+                            + ", but was "
+                            + sentinels);
+        return new SentinelOptions(
+                replicas,
+                sentinels,
+                masterName.equals(DEFAULT.masterName) ? monitor.name() : masterName,
+                downAfterMillis == DEFAULT.downAfterMillis
+                        ? monitor.downAfterMillis()
+                        : downAfterMillis,
+                redisConf);
     }
 
     int nodes() {

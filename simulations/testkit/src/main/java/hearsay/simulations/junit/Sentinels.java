@@ -64,11 +64,13 @@ public final class Sentinels extends NodeSet<RedisNode> {
         for (String line : options.redisConf())
             if (line.matches("(?is)\\s*sentinel\\s.*"))
                 throw new IllegalArgumentException(
-                        "redisConf cannot configure the Sentinels; use downAfterMillis, or send SENTINEL SET to each of sentinels() with call");
-        var common = protection.toCommon(options.redisConf(), ports, options.nodes());
-        var login = ApplicationLogin.of(protection.users(), options.redisConf());
+                        "redisConf cannot configure the Sentinels; use downAfterMillis, include a sentinel.conf, or send SENTINEL SET to each of sentinels() with call");
+        var files = HostingLoader.readFiles(options.redisConf(), processes);
+        SentinelOptions effective = options.withDefaultsOf(files);
+        var common = protection.toCommon(files, ports, options.nodes());
+        var login = ApplicationLogin.of(protection.users(), common.redisConf());
         return translateTimeout(
-                () -> new Sentinels(options, start(options, common, processes), login));
+                () -> new Sentinels(effective, start(effective, common, processes), login));
     }
 
     private static ServerGroup start(SentinelOptions options, Common common, Processes processes) {

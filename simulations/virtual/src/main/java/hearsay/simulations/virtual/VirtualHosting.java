@@ -1,5 +1,6 @@
 package hearsay.simulations.virtual;
 
+import java.util.stream.Collectors;
 import hearsay.node.proxy.OldConnections;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.group.CommonDirectives;
@@ -77,7 +78,7 @@ final class VirtualHosting implements Hosting, AutoCloseable {
         var watch =
                 new SentinelPlan(
                         sentinels,
-                        sentinels / 2 + 1,
+                        common.quorumOf(sentinels),
                         downAfter,
                         downAfter.multipliedBy(CommonDirectives.FAILOVER_TIMEOUT_FACTOR),
                         1,
@@ -136,7 +137,10 @@ final class VirtualHosting implements Hosting, AutoCloseable {
                         + user.directives()
                         + String.join("\n", lines)
                         + "\n",
-                user.directives(masterName),
+                user.directives(masterName)
+                        + common.sentinelConf(masterName).stream()
+                                .map(line -> line + "\n")
+                                .collect(Collectors.joining()),
                 user.name(),
                 user.password().replaceFirst("^([\"'])(.*)\\1$", "$2"));
     }

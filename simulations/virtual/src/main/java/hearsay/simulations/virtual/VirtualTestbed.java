@@ -1,5 +1,6 @@
 package hearsay.simulations.virtual;
 
+import java.util.List;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.fault.Latency;
 import hearsay.simulations.group.Group;
@@ -106,6 +107,11 @@ final class VirtualTestbed extends GroupTestbed implements Processes, Machines {
     @Override
     public void resume(int port) {
         group.resumeProcess(port);
+    }
+
+    @Override
+    public void reconfigure(int port, List<String> directives) {
+        hosts.reconfigure(port, directives);
     }
 
     @Override

@@ -12,7 +12,6 @@ import hearsay.node.config.RedisConf;
 import hearsay.node.version.ServerVersion;
 import hearsay.sentinel.config.SentinelConf;
 import hearsay.sentinel.member.SentinelMachine;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -286,7 +285,7 @@ public final class ConfigReader {
     }
 
     private static LoadedConfig load(String text, ServerVersion version) {
-        return RedisConf.read(commandLine(text, version), NO_FILES, Commands::isKnown);
+        return RedisConf.read(commandLine(text, version), ConfigFiles.NONE, Commands::isKnown);
     }
 
     /// A start script often adds the `monitor` line, so one is supplied here.
@@ -299,7 +298,9 @@ public final class ConfigReader {
                             .formatted(ConfigLine.quote(arguments.get(1)));
         SentinelConf.read(
                 RedisConf.readSentinel(
-                        commandLine(context + line.text() + "\n", version), NO_FILES, name -> true),
+                        commandLine(context + line.text() + "\n", version),
+                        ConfigFiles.NONE,
+                        name -> true),
                 ANY_MACHINE);
     }
 
@@ -326,34 +327,6 @@ public final class ConfigReader {
                 @Override
                 public boolean isExecutable(String path) {
                     return true;
-                }
-            };
-
-    private static final ConfigFiles NO_FILES =
-            new ConfigFiles() {
-                @Override
-                public String workingDirectory() {
-                    return "/";
-                }
-
-                @Override
-                public String read(String path) throws IOException {
-                    throw new IOException("No such file or directory");
-                }
-
-                @Override
-                public List<String> glob(String pattern) {
-                    return List.of();
-                }
-
-                @Override
-                public String readStandardInput() {
-                    return "";
-                }
-
-                @Override
-                public String resolveDirectory(String path) {
-                    return path;
                 }
             };
 }

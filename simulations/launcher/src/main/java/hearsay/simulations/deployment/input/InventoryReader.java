@@ -144,6 +144,11 @@ public final class InventoryReader {
                 version.map(ReportedVersion::nearest).orElse(ServerVersion.DEFAULT));
     }
 
+    /// Reads a text that has only directives.
+    static ShownSettings readSettings(String text, ServerVersion version) {
+        return new ShownSettings(parse(text, "", false, false).input(), version);
+    }
+
     /// Parses the text as it is, or with its wrapped lines joined if that leaves fewer defects.
     private static ParseAttempt parse(String text, String source, boolean completesFiles) {
         ParseAttempt attempt = parse(text, source, completesFiles, false);

@@ -1,5 +1,11 @@
 package hearsay.simulations.deployment.input;
 
+import java.util.function.Consumer;
+import hearsay.simulations.testbed.ServerFiles;
+import hearsay.simulations.testbed.FileLine;
+import java.util.stream.Collectors;
+import java.util.Locale;
+import java.nio.file.Files;
 import hearsay.gossip.model.NodeId;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.deployment.Deployment;
@@ -46,30 +52,122 @@ public final class LikeClusterReader implements ClusterReader {
 
     private static final int ID_LENGTH = 40;
 
+    private final Consumer<Path> fileCheck;
+
+    public LikeClusterReader() {
+        this(file -> {});
+    }
+
+    private LikeClusterReader(Consumer<Path> fileCheck) {
+        this.fileCheck = fileCheck;
+    }
+
     @Override
-    public Model read(Path file, Optional<Path> places, int firstPort, ScenarioTargets targets) {
+    public ClusterReader checking(Consumer<Path> check) {
+        return new LikeClusterReader(check);
+    }
+
+    @Override
+    public Model read(
+            List<Path> files, Optional<Path> places, int firstPort, ScenarioTargets targets) {
         try {
-            String source = InventoryReader.sourceName(file.toString());
-            String text = InventoryReader.readText(file.toString());
-            var data = InfoDataReader.find(text, source);
-            if (places.isEmpty() && InventoryReader.isOnlyInfo(text, source, targets.isStudy()))
-                return modelOfInfo(text, source, targets, data);
-            Inventory inventory =
-                    InventoryReader.read(
-                            text, source, places.map(PlacesFile::read), targets.isStudy());
-            Deployment deployment = InventoryReader.onlyDeployment(inventory, file.toString());
-            return modelOf(
-                    deployment,
-                    InventoryReader.readSettings(
-                            text, source, deployment.version(), targets.isStudy()),
-                    inventory,
-                    firstPort,
-                    targets,
-                    data);
+            if (files.size() > 1) return modelOfFiles(new ServerFiles(files, fileCheck));
+            try {
+                return modelOfText(files.getFirst(), places, firstPort, targets);
+            } catch (InputException | IllegalArgumentException withoutMembers) {
+                if (!isConfiguration(files.getFirst())) throw withoutMembers;
+                return modelOfFiles(new ServerFiles(files, fileCheck));
+            }
         } catch (InputException e) {
             throw new IllegalArgumentException(
                     String.valueOf(e.getMessage()).replace('\n', ' '), e);
         }
+    }
+
+    /// Returns whether a file begins with a directive, and lists no members. A Sentinel that has
+    /// run has written its members into its file.
+    private static boolean isConfiguration(Path file) {
+        if (!Files.isRegularFile(file)) return false;
+        List<String> lines =
+                InventoryReader.readText(file.toString())
+                        .lines()
+                        .map(String::strip)
+                        .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                        .toList();
+        return !lines.isEmpty()
+                && ConfigParser.isDirective(
+                        lines.getFirst().toLowerCase(Locale.ROOT).split("\\s", 2)[0])
+                && lines.stream()
+                        .allMatch(line ->
+                                line.matches("(?i)(?!sentinel\\s+known-)[a-z][\\w.-]*\\s+\\S.*")
+                                        && !line.matches(".*\\b(dis)?connected\\b.*"));
+    }
+
+    private static Model modelOfFiles(ServerFiles files) {
+        ServerVersion version = files.requireVersion(Optional.empty());
+        String text =
+                files.ofServers(List.of()).stream()
+                        .map(FileLine::text)
+                        .collect(Collectors.joining("\n"));
+        var input = InventoryReader.readSettings(text, version);
+        SortedMap<String, String> shown = input.ofOnlyServer();
+        List<Doubt> notes = new ArrayList<>(notesOn(input, shown));
+        files.describeChangesWithOwnSentinels().map(Kind.COPIED_INPUT::of).ifPresent(notes::add);
+        SortedMap<String, String> directives = input.toDirectives(shown);
+        // With INFO, the copy would get these limits together with its data.
+        for (String name : List.of("maxmemory", "maxclients"))
+            if (shown.containsKey(name)) directives.put(name, shown.get(name));
+        Optional<ServerFiles.Monitor> monitor = files.monitor();
+        return new Model(
+                List.of(),
+                Optional.of(version).filter(needed -> needed != ServerVersion.DEFAULT),
+                nodeTimeoutIn(shown),
+                directives,
+                List.of(shown),
+                monitor.map(LikeClusterReader::groupOf),
+                new Original(
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        notes,
+                        monitor.map(ServerFiles.Monitor::name)),
+                Optional.empty(),
+                Optional.of(files.kind()));
+    }
+
+    private static SentinelGroup groupOf(ServerFiles.Monitor monitor) {
+        return new SentinelGroup(
+                Math.max(ServerFiles.USUAL_SENTINELS, monitor.quorum()),
+                monitor.quorum(),
+                List.of(),
+                monitor.downAfter(),
+                monitor.failoverTimeout(),
+                monitor.parallelSyncs(),
+                monitor.options().stream()
+                        .filter(line ->
+                                line.name().endsWith("-reboot-down-after-period")
+                                        && !line.value().equals("0"))
+                        .map(line -> "master-reboot-down-after-period " + line.value())
+                        .toList(),
+                List.of());
+    }
+
+    private static Model modelOfText(
+            Path file, Optional<Path> places, int firstPort, ScenarioTargets targets) {
+        String source = InventoryReader.sourceName(file.toString());
+        String text = InventoryReader.readText(file.toString());
+        var data = InfoDataReader.find(text, source);
+        if (places.isEmpty() && InventoryReader.isOnlyInfo(text, source, targets.isStudy()))
+            return modelOfInfo(text, source, targets, data);
+        Inventory inventory =
+                InventoryReader.read(text, source, places.map(PlacesFile::read), targets.isStudy());
+        Deployment deployment = InventoryReader.onlyDeployment(inventory, file.toString());
+        return modelOf(
+                deployment,
+                InventoryReader.readSettings(text, source, deployment.version(), targets.isStudy()),
+                inventory,
+                firstPort,
+                targets,
+                data);
     }
 
     private static Model modelOfInfo(
@@ -96,7 +194,8 @@ public final class LikeClusterReader implements ClusterReader {
                 List.of(shown),
                 Optional.empty(),
                 Original.ofNotes(notes),
-                data);
+                data,
+                Optional.empty());
     }
 
     private static Optional<Duration> nodeTimeoutIn(Map<String, String> shown) {
@@ -175,7 +274,8 @@ public final class LikeClusterReader implements ClusterReader {
                 shown,
                 deployment.monitor().map(monitor -> groupOf(deployment, monitor, ports, copied)),
                 ports.toOriginal(notes),
-                data);
+                data,
+                Optional.empty());
     }
 
     /// @param selected the members that the scenario needs, even if they have failed

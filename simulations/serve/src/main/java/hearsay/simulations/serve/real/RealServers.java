@@ -151,6 +151,8 @@ final class RealServers {
             plan.directive(
                     words.getFirst().toLowerCase(Locale.ROOT), words.subList(1, words.size()));
         }
+        plan.quorum(common.quorumOf(topology.sentinels()));
+        common.sentinelConf(masterName).forEach(line -> plan.sentinelDirective(wordsOf(line)));
         String password = UUID.randomUUID().toString();
         plan.directive("user", List.of(REPLICA_USER, "on", ">" + password, "~*", "&*", "+@all"))
                 .directive("masteruser", REPLICA_USER)
