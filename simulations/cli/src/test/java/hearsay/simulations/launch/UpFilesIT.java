@@ -136,10 +136,10 @@ class UpFilesIT {
                         steps = [
                           { send = 26381, command = "SENTINEL MASTER mymaster", reply = "*down-after-milliseconds 30000*quorum 3*" }
                           { send = 7002, command = "CONFIG GET maxmemory", reply = "maxmemory 1073741824" }
-                          { send = all, command = "CONFIG GET save", reply = "save 900 1" }
+                          { send = "7000, 7001, 7002", command = "CONFIG GET save", reply = "save 900 1" }
                           { rolling-restart = all, gap = 1s, redis-conf { save = "60 5" } }
                           { wait = 30s }
-                          { send = all, command = "CONFIG GET save", reply = "save 60 5" }
+                          { send = "7000, 7001, 7002", command = "CONFIG GET save", reply = "save 60 5" }
                         ]
                         """);
 
@@ -151,7 +151,7 @@ class UpFilesIT {
     private static String call(int port, String password, String... command) throws IOException {
         try (var connection =
                 new NodeAccess("", password, Optional.empty()).connect("127.0.0.1", port, 10_000)) {
-            return connection.call(command).strip();
+            return String.join(" ", connection.callFlattened(command));
         }
     }
 

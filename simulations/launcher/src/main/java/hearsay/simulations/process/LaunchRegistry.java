@@ -1,5 +1,6 @@
 package hearsay.simulations.process;
 
+import hearsay.simulations.console.StateDirectory;
 import hearsay.simulations.program.LocalSystem;
 import java.io.IOException;
 import java.net.URI;
@@ -8,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -84,11 +84,6 @@ public final class LaunchRegistry {
     }
 
     private static Path home() {
-        String user = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
-        return Optional.ofNullable(System.getenv("XDG_STATE_HOME"))
-                .filter(path -> path.startsWith("/"))
-                .map(Path::of)
-                .orElse(Path.of(user, ".local", "state"))
-                .resolve("hearsay/launches");
+        return StateDirectory.path().resolve("launches");
     }
 }

@@ -32,10 +32,10 @@ class IncludedFilesIT {
                     .contains("60 5")
                     .doesNotContain("900");
             assertThat(group.sentinels().get(0).call("SENTINEL", "MASTER", "shop").toString())
-                    .containsPattern("down-after-milliseconds\\W+30000\\W")
-                    .containsPattern("quorum\\W+3\\W")
-                    .containsPattern("failover-timeout\\W+180000\\W")
-                    .containsPattern("parallel-syncs\\W+2");
+                    .contains(pair("down-after-milliseconds", "30000"))
+                    .contains(pair("quorum", "3"))
+                    .contains(pair("failover-timeout", "180000"))
+                    .contains(pair("parallel-syncs", "2"));
         }
     }
 
@@ -56,5 +56,9 @@ class IncludedFilesIT {
 
     private String include(String name, String text) throws IOException {
         return "include \"" + Files.writeString(directory.resolve(name), text) + "\"";
+    }
+
+    private static String pair(String field, String value) {
+        return "Bulk[\"" + field + "\"], Bulk[\"" + value + "\"]";
     }
 }
