@@ -1,10 +1,10 @@
 package hearsay.node.replication;
 
-import hearsay.node.server.Session;
 import hearsay.gossip.version.Difference;
 import hearsay.node.resp.Arguments;
 import hearsay.node.server.Propagation;
 import hearsay.node.server.Server;
+import hearsay.node.server.Session;
 import java.util.function.BooleanSupplier;
 
 /// Writes a master's own [stream][ReplicationStream]: its clients' changes and control commands.

@@ -1,9 +1,9 @@
 package hearsay.node.replication;
 
-import hearsay.node.server.Propagation;
 import hearsay.node.config.Settings;
 import hearsay.node.persistence.CommandWriter;
 import hearsay.node.resp.Arguments;
+import hearsay.node.server.Propagation;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package hearsay.node.slotmigration;
 
-import hearsay.gossip.version.Difference;
 import hearsay.gossip.model.Slot;
 import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.routing.HashSlot;
+import hearsay.gossip.version.Difference;
 import hearsay.node.keyspace.Entry;
 import hearsay.node.persistence.ByteSink;
 import hearsay.node.persistence.CommandWriter;

@@ -1,14 +1,14 @@
 package hearsay.simulations.launch;
 
-import hearsay.tiers.ExternalTools;
-import hearsay.node.host.FreePorts;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.node.host.FreePorts;
 import hearsay.simulations.Launcher;
 import hearsay.simulations.process.LaunchedMember;
 import hearsay.simulations.process.StateFile;
 import hearsay.simulations.program.LocalSystem;
 import hearsay.simulations.program.NodeAccess;
+import hearsay.tiers.ExternalTools;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

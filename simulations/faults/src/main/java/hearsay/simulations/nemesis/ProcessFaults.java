@@ -1,6 +1,5 @@
 package hearsay.simulations.nemesis;
 
-import java.util.stream.Collectors;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.testbed.Effect;
 import hearsay.simulations.testbed.Fact;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 
 /// Stops, pauses and starts nodes.
 ///

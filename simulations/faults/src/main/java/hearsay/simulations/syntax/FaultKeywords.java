@@ -1,7 +1,5 @@
 package hearsay.simulations.syntax;
 
-import hearsay.simulations.testbed.FileLine;
-import java.util.ArrayList;
 import hearsay.gossip.bus.BusMessage;
 import hearsay.gossip.migration.MigrationMethod;
 import hearsay.gossip.migration.MigrationState;
@@ -16,7 +14,9 @@ import hearsay.simulations.fault.MessageType;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.fault.Replacement;
 import hearsay.simulations.fault.Runbook;
+import hearsay.simulations.testbed.FileLine;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,18 +1,14 @@
 package hearsay.simulations.testbed;
 
-import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import hearsay.node.command.Commands;
+import hearsay.node.config.ByteStrings;
+import hearsay.node.config.CommandLine;
 import hearsay.node.config.ConfigException;
 import hearsay.node.config.ConfigFiles;
-import hearsay.node.config.CommandLine;
-import hearsay.node.config.RedisConf;
-import hearsay.node.version.ServerVersion;
-import java.util.stream.Stream;
-import java.util.Optional;
-import hearsay.node.config.ByteStrings;
 import hearsay.node.config.ConfigTokenizer;
+import hearsay.node.config.RedisConf;
 import hearsay.node.config.StockConfig;
+import hearsay.node.version.ServerVersion;
 import hearsay.simulations.text.InputException;
 import hearsay.simulations.text.TextFileReader;
 import java.io.IOException;
@@ -22,7 +18,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A directive of a redis.conf or sentinel.conf.
 ///

@@ -1,6 +1,5 @@
 package hearsay.simulations.testbed;
 
-import hearsay.simulations.fault.Capability;
 import java.util.List;
 
 /// The processes of a testbed, and their files. The nemesis calls a method only for a process in a
@@ -33,7 +32,7 @@ public interface Processes {
     void resume(int port);
 
     /// Changes lines of a node's redis.conf for its next start and all later ones. Only a runtime
-    /// with [Capability#RECONFIGURATION] can.
+    /// with that capability can.
     default void reconfigure(int port, List<String> directives) {
         throw new IllegalStateException("this runtime cannot change a node's configuration");
     }

@@ -1,6 +1,5 @@
 package hearsay.simulations.testbed;
 
-import static hearsay.simulations.fault.Capability.RECONFIGURATION;
 import static hearsay.simulations.fault.Capability.BACKUPS;
 import static hearsay.simulations.fault.Capability.CLIENT_FAULTS;
 import static hearsay.simulations.fault.Capability.CLIENT_MACHINES;
@@ -11,6 +10,7 @@ import static hearsay.simulations.fault.Capability.LONG_COMMANDS;
 import static hearsay.simulations.fault.Capability.LOST_WRITES;
 import static hearsay.simulations.fault.Capability.MANAGED_PRIMARY;
 import static hearsay.simulations.fault.Capability.PARTITIONS;
+import static hearsay.simulations.fault.Capability.RECONFIGURATION;
 import static hearsay.simulations.fault.Capability.WORKERS;
 
 import hearsay.simulations.fault.Capability;

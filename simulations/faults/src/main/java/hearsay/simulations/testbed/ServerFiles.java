@@ -1,9 +1,8 @@
 package hearsay.simulations.testbed;
 
-import java.util.function.Consumer;
-import hearsay.simulations.fault.Topology;
-import hearsay.node.version.ServerVersion;
 import hearsay.node.config.StockConfig;
+import hearsay.node.version.ServerVersion;
+import hearsay.simulations.fault.Topology;
 import hearsay.simulations.text.InputException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 

@@ -1,10 +1,9 @@
 package hearsay.simulations.launch;
 
-import hearsay.simulations.process.LaunchRegistry;
-import java.util.Optional;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;
+import hearsay.simulations.process.LaunchRegistry;
 import hearsay.simulations.process.StateFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -14,6 +13,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /// The `--dir` option, which names the cluster's directory, and access to the state stored there.

@@ -1,10 +1,9 @@
 package hearsay.simulations.launch;
 
-import hearsay.node.config.StockConfig;
-import java.util.Locale;
 import hearsay.gossip.topology.ClusterPlan;
 import hearsay.gossip.topology.ClusterPlan.PlannedNode;
 import hearsay.gossip.topology.NodesConfGenerator;
+import hearsay.node.config.StockConfig;
 import hearsay.node.host.HostedNode;
 import hearsay.node.remote.MemberCredentials;
 import hearsay.simulations.console.CommandFailedException;
@@ -22,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

@@ -1,21 +1,21 @@
 package hearsay.simulations.launch;
 
-import hearsay.simulations.console.ShellQuoting;
-import hearsay.simulations.process.PendingLaunch;
-import hearsay.simulations.process.LaunchRegistry;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.ConfirmationPrompt;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.machines.HostedCluster;
 import hearsay.simulations.process.AccessFile;
 import hearsay.simulations.process.ClusterCertificates;
 import hearsay.simulations.process.FailoverBaseline;
 import hearsay.simulations.process.FaultLedger;
+import hearsay.simulations.process.LaunchRegistry;
 import hearsay.simulations.process.LaunchedMember;
 import hearsay.simulations.process.NodeTerminator;
+import hearsay.simulations.process.PendingLaunch;
 import hearsay.simulations.process.PrimaryProcess;
 import hearsay.simulations.process.PrivateNetwork;
 import hearsay.simulations.process.ProcessDirectory;

@@ -1,13 +1,13 @@
 package hearsay.simulations.launch;
 
+import hearsay.node.version.ServerVersion;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.fault.Topology;
-import hearsay.node.version.ServerVersion;
-import java.nio.file.Files;
 import hearsay.simulations.program.NodeKind;
 import hearsay.simulations.testbed.FileLine;
 import hearsay.simulations.testbed.ServerFiles;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

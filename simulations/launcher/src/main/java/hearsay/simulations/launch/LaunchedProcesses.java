@@ -1,10 +1,6 @@
 package hearsay.simulations.launch;
 
-import hearsay.simulations.program.NodeKind;
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.testbed.FileLine;
-import java.io.IOException;
-import java.util.Map;
 import hearsay.simulations.belief.ProcessCondition;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.ProgramName;
@@ -13,10 +9,14 @@ import hearsay.simulations.process.NodeTerminator;
 import hearsay.simulations.process.PartitionManager;
 import hearsay.simulations.process.ProcessDirectory;
 import hearsay.simulations.process.Signal;
+import hearsay.simulations.program.NodeKind;
 import hearsay.simulations.program.ProcessIdentity;
 import hearsay.simulations.testbed.Effect;
+import hearsay.simulations.testbed.FileLine;
 import hearsay.simulations.testbed.Processes;
+import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,14 +1,14 @@
 package hearsay.simulations.launch;
 
 import hearsay.simulations.console.CommandFailedException;
-import hearsay.simulations.testbed.FileLine;
-import java.util.ArrayList;
 import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.nemesis.NodeControl;
 import hearsay.simulations.process.LaunchedMember;
+import hearsay.simulations.testbed.FileLine;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.channels.FileLock;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -1,6 +1,5 @@
 package hearsay.simulations.launch;
 
-import java.util.Optional;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.process.PendingLaunch;
 import hearsay.simulations.process.StateFile;
@@ -12,6 +11,7 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 

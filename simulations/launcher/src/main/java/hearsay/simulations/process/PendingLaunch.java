@@ -1,6 +1,5 @@
 package hearsay.simulations.process;
 
-import java.util.Optional;
 import hearsay.simulations.binary.BusProtection;
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.console.CommandFailedException;
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A launch in progress. Nodes are recorded in the state file as they start, and are killed again

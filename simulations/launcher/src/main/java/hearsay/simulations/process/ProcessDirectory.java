@@ -1,6 +1,5 @@
 package hearsay.simulations.process;
 
-import hearsay.simulations.testbed.FileLine;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -15,6 +14,7 @@ import hearsay.simulations.program.NodeAccess;
 import hearsay.simulations.program.NodeKind;
 import hearsay.simulations.program.TlsFiles;
 import hearsay.simulations.reshard.ClusterNodesLine;
+import hearsay.simulations.testbed.FileLine;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.Charset;

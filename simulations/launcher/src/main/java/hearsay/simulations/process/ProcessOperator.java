@@ -1,12 +1,12 @@
 package hearsay.simulations.process;
 
-import hearsay.simulations.program.NodeKind;
 import hearsay.client.connection.Reply;
 import hearsay.gossip.migration.MigrationDialect;
 import hearsay.gossip.migration.OtherDatabases;
 import hearsay.node.proxy.OldConnections;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.process.reshard.AtomicSlotMover;
+import hearsay.simulations.program.NodeKind;
 import hearsay.simulations.program.RespConnection;
 import hearsay.simulations.testbed.Operator;
 import java.io.IOException;

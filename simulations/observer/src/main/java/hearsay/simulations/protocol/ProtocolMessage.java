@@ -1,6 +1,5 @@
 package hearsay.simulations.protocol;
 
-import java.util.ArrayList;
 import hearsay.gossip.bus.BusMessage;
 import hearsay.gossip.bus.GossipEntry;
 import hearsay.gossip.bus.Header;
@@ -8,6 +7,7 @@ import hearsay.gossip.model.NodeFlags;
 import hearsay.simulations.fault.MessageType;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

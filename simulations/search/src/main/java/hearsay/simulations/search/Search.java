@@ -1,10 +1,10 @@
 package hearsay.simulations.search;
 
-import hearsay.simulations.binary.ServerProgram;
-import hearsay.node.version.ServerVersion;
 import hearsay.gossip.version.Release;
+import hearsay.node.version.ServerVersion;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.binary.ServerPlan;
+import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.doubt.Doubt;

@@ -1,7 +1,7 @@
 package hearsay.simulations.search;
 
-import hearsay.gossip.routing.HashSlot;
 import hearsay.gossip.model.Slot;
+import hearsay.gossip.routing.HashSlot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;

@@ -1,11 +1,11 @@
 package hearsay.simulations.search;
 
-import java.util.stream.Stream;
-import java.util.Optional;
 import hearsay.simulations.fault.MessageType;
-import java.util.Locale;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// An action of a trial, which may consist of several faults.
 ///

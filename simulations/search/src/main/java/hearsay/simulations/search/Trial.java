@@ -1,17 +1,17 @@
 package hearsay.simulations.search;
 
-import hearsay.simulations.check.Invariants;
 import hearsay.gossip.model.Slot;
-import java.util.function.Predicate;
-import java.util.LinkedHashSet;
-import java.time.Duration;
+import hearsay.simulations.check.Invariants;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

@@ -1,8 +1,8 @@
 package hearsay.simulations.search;
 
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The sorts of steps and the [DataDirectives] that a run needs for its symptom. It stands for the
 /// cause, which a search cannot see: two causes of one symptom usually need different steps.

@@ -1,7 +1,5 @@
 package hearsay.simulations.binary;
 
-import hearsay.simulations.testbed.FileLine;
-import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -17,10 +15,12 @@ import hearsay.simulations.runtime.Simulation;
 import hearsay.simulations.serverlog.SentinelLogParser;
 import hearsay.simulations.serverlog.ServerEvent;
 import hearsay.simulations.status.MonitoredMaster;
+import hearsay.simulations.testbed.FileLine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;

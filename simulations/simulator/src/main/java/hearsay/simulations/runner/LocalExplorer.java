@@ -1,12 +1,12 @@
 package hearsay.simulations.runner;
 
-import java.util.Optional;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import java.io.PrintWriter;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /// Runs probes on the local CPU cores. On one thread, an exploration is repeatable.

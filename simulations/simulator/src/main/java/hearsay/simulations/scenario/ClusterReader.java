@@ -1,8 +1,7 @@
 package hearsay.simulations.scenario;
 
-import java.util.function.Consumer;
-import hearsay.simulations.fault.Topology;
 import hearsay.node.version.ServerVersion;
+import hearsay.simulations.fault.Topology;
 import hearsay.simulations.world.Location;
 import hearsay.simulations.world.ObservedNode;
 import hearsay.simulations.world.Original;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Reads the topology of a real cluster, for a scenario that models it.

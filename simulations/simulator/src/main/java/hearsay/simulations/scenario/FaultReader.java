@@ -1,8 +1,8 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.fault.MessageType;
 import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.fault.Fault;
+import hearsay.simulations.fault.MessageType;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.fault.TargetSelector;

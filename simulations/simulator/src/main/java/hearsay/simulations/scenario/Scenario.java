@@ -1,11 +1,11 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.fault.When;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.fault.ArgumentChecks;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.ScheduledFault;
+import hearsay.simulations.fault.When;
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.status.Observer;
 import hearsay.simulations.step.Step;

@@ -1,10 +1,10 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.fault.Topology;
 import hearsay.node.proxy.OldConnections;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.fault.Latency;
 import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.fault.Topology;
 import hearsay.simulations.scenario.ClusterReader.SentinelGroup;
 import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.syntax.VersionParser;

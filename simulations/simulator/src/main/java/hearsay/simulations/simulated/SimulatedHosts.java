@@ -1,12 +1,11 @@
 package hearsay.simulations.simulated;
 
-import hearsay.simulations.testbed.FileLine;
-import java.util.List;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.disk.DiskSpeed;
 import hearsay.simulations.fault.Latency;
 import hearsay.simulations.fault.LatencySampler;
 import hearsay.simulations.testbed.Effect;
+import hearsay.simulations.testbed.FileLine;
 import hearsay.simulations.testbed.Machines;
 import hearsay.simulations.testbed.NoHits;
 import hearsay.simulations.testbed.Processes;
@@ -14,6 +13,7 @@ import hearsay.simulations.world.DataPlan;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.World;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 

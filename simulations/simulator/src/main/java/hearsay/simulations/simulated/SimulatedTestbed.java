@@ -1,10 +1,10 @@
 package hearsay.simulations.simulated;
 
-import hearsay.simulations.fault.MessageType;
 import hearsay.node.fault.ClientFaultRule;
 import hearsay.simulations.binary.LogVocabulary;
 import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.fault.MessageType;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.testbed.ClientConnection;

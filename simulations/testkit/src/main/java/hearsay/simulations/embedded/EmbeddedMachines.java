@@ -1,7 +1,5 @@
 package hearsay.simulations.embedded;
 
-import hearsay.simulations.testbed.FileLine;
-import java.util.List;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.fault.InvalidFaultException;
 import hearsay.simulations.fault.Latency;
@@ -9,12 +7,14 @@ import hearsay.simulations.fault.LatencySampler;
 import hearsay.simulations.group.Group;
 import hearsay.simulations.group.SentinelView;
 import hearsay.simulations.testbed.Effect;
+import hearsay.simulations.testbed.FileLine;
 import hearsay.simulations.testbed.Machines;
 import hearsay.simulations.testbed.NoHits;
 import hearsay.simulations.testbed.Processes;
 import hearsay.simulations.testbed.Route;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

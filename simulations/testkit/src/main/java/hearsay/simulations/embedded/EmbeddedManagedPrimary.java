@@ -1,12 +1,12 @@
 package hearsay.simulations.embedded;
 
-import hearsay.simulations.hosting.Hosting.Common;
 import hearsay.node.host.HostedPrimary;
 import hearsay.node.net.TcpLinks;
 import hearsay.node.proxy.ManagedPrimary;
 import hearsay.node.proxy.NodeAddress;
 import hearsay.node.proxy.OldConnections;
 import hearsay.simulations.group.ManagedBackend;
+import hearsay.simulations.hosting.Hosting.Common;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;

@@ -1,10 +1,10 @@
 package hearsay.simulations.embedded;
 
-import hearsay.simulations.hosting.Hosting.Common;
 import hearsay.gossip.model.NodeId;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.group.CommonDirectives;
 import hearsay.simulations.group.KitDefaults;
+import hearsay.simulations.hosting.Hosting.Common;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

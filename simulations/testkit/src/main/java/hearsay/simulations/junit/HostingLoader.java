@@ -1,12 +1,12 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.IncludedFiles;
-import java.util.List;
 import hearsay.simulations.hosting.Experiments;
 import hearsay.simulations.hosting.Hosting;
+import hearsay.simulations.hosting.IncludedFiles;
 import hearsay.simulations.hosting.Launching;
 import hearsay.simulations.hosting.Simulator;
 import java.lang.ref.SoftReference;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

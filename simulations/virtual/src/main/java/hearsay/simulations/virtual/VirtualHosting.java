@@ -1,6 +1,5 @@
 package hearsay.simulations.virtual;
 
-import java.util.stream.Collectors;
 import hearsay.node.proxy.OldConnections;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.group.CommonDirectives;
@@ -30,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Starts the one group of a seed as a simulated world, configured as the test kit would configure

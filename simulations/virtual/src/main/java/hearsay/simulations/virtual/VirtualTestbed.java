@@ -1,6 +1,5 @@
 package hearsay.simulations.virtual;
 
-import java.util.List;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.fault.Latency;
 import hearsay.simulations.group.Group;
@@ -15,6 +14,7 @@ import hearsay.simulations.testbed.Processes;
 import hearsay.simulations.testbed.Target;
 import hearsay.simulations.world.World;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 

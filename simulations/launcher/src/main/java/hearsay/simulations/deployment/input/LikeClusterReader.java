@@ -1,11 +1,5 @@
 package hearsay.simulations.deployment.input;
 
-import java.util.function.Consumer;
-import hearsay.simulations.testbed.ServerFiles;
-import hearsay.simulations.testbed.FileLine;
-import java.util.stream.Collectors;
-import java.util.Locale;
-import java.nio.file.Files;
 import hearsay.gossip.model.NodeId;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.deployment.Deployment;
@@ -22,6 +16,8 @@ import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.scenario.ClusterReader;
 import hearsay.simulations.scenario.ScenarioTargets;
+import hearsay.simulations.testbed.FileLine;
+import hearsay.simulations.testbed.ServerFiles;
 import hearsay.simulations.text.InputException;
 import hearsay.simulations.world.Location;
 import hearsay.simulations.world.NodeOverrides;
@@ -29,18 +25,22 @@ import hearsay.simulations.world.ObservedNode;
 import hearsay.simulations.world.Original;
 import hearsay.simulations.world.ReportedData;
 import hearsay.simulations.world.WorldConfig;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Reads the file that a scenario names with `world { like = FILE }`.
