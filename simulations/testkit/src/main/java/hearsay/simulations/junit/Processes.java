@@ -63,10 +63,6 @@ public final class Processes {
 
     /// @param nodeCount the number of masters and replicas
     /// @throws IllegalArgumentException if these processes cannot have such nodes
-    boolean hasRealServers() {
-        return !server.isEmpty();
-    }
-
     Hosting hostingFor(int nodeCount, Hosting.Common common) {
         if (this == NONE) return HostingLoader.hosting();
         if (jvms > nodeCount)
@@ -81,6 +77,10 @@ public final class Processes {
             throw new IllegalArgumentException(
                     "version and server cannot be combined, because a real server has its own version");
         return HostingLoader.launching().onServer(server);
+    }
+
+    boolean hasRealServers() {
+        return !server.isEmpty();
     }
 
     @Override
