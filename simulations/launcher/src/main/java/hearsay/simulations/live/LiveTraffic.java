@@ -12,6 +12,8 @@ import hearsay.simulations.traffic.RecordedMessage;
 import hearsay.simulations.traffic.Traffic;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -39,6 +41,10 @@ final class LiveTraffic {
     private @Nullable BusReader reader;
     private int nodeCount;
 
+    /// The start of the last poll. The nodes are asked in turn, so a later message may be known
+    /// before the one that has caused it, which would then no longer count as news.
+    private long completeUntilMicros;
+
     LiveTraffic(Path directory, long startMillis) {
         this.directory = directory;
         startMicros = TimeUnit.MILLISECONDS.toMicros(startMillis);
@@ -46,6 +52,7 @@ final class LiveTraffic {
 
     void poll(ClusterOverview overview, long nowNanos) {
         nodeCount = overview.rows().size();
+        completeUntilMicros = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
         newRedirects.clear();
         for (var row : overview.rows()) {
             LaunchedMember member = row.member();
@@ -101,12 +108,13 @@ final class LiveTraffic {
         var traffic = new Traffic(nodeCount, 0);
         received.sort(Comparator.comparingLong(each -> each.entry.micros()));
         for (var each : received) {
+            if (each.entry.micros() > completeUntilMicros) break;
             long nanos = TimeUnit.MICROSECONDS.toNanos(each.entry.micros() - startMicros);
             var message = each.entry.message();
             reader.read(
                     nanos, nanos, names.of(message.header().sender()), each.node, message, traffic);
         }
-        received.clear();
+        received.removeIf(each -> each.entry.micros() <= completeUntilMicros);
         for (var each : redirects)
             traffic.add(
                     each.sentNanos(), each.arrivedNanos(), each.from(), each.to(), each.content());
