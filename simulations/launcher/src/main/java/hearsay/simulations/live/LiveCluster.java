@@ -163,8 +163,7 @@ final class LiveCluster {
         return logs.unreadableLogs();
     }
 
-    /// Returns the updates that `data` has not sent yet, as one line. Returns the updates that
-    /// `data` has not sent yet, as one line.
+    /// Returns the updates that `data` has not sent yet, as one line.
     synchronized JsonObject nextUpdate(LiveData data, LiveTraffic traffic) {
         return data.nextUpdate(
                 beliefs, eventLog, traffic.take(eventLog.names()), traffic::isSeen, elapsedNanos());
