@@ -39,6 +39,11 @@ public final class NodeControl {
         processes.start(port);
     }
 
+    /// Adds directives to the redis.conf that a node reads at its next start.
+    public void reconfigure(int port, List<String> directives) {
+        processes.reconfigure(port, directives);
+    }
+
     /// Pauses a node until [#resume], even if an overlapping pause ends earlier.
     public void pause(int port) {
         processes.pause(port);

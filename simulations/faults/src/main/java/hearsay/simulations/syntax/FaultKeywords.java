@@ -14,7 +14,6 @@ import hearsay.simulations.fault.MessageType;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.fault.Replacement;
 import hearsay.simulations.fault.Runbook;
-import hearsay.simulations.testbed.FileLine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -4,7 +4,7 @@ import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.nemesis.NodeControl;
 import hearsay.simulations.process.LaunchedMember;
-import hearsay.simulations.testbed.FileLine;
+import hearsay.simulations.syntax.FileLine;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.channels.FileLock;
@@ -89,6 +89,7 @@ public final class RestartCommand extends NodeTargetCommand {
         if (servers.isEmpty())
             throw CommandFailedException.usage(
                     "--redis-conf: a Sentinel has no redis.conf. Use SENTINEL SET.");
-        servers.forEach(member -> testbed.processes().reconfigure(member.port(), lines));
+        var control = NodeControl.of(testbed);
+        servers.forEach(member -> control.reconfigure(member.port(), lines));
     }
 }

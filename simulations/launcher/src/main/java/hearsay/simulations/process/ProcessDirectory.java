@@ -14,7 +14,7 @@ import hearsay.simulations.program.NodeAccess;
 import hearsay.simulations.program.NodeKind;
 import hearsay.simulations.program.TlsFiles;
 import hearsay.simulations.reshard.ClusterNodesLine;
-import hearsay.simulations.testbed.FileLine;
+import hearsay.simulations.syntax.FileLine;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.Charset;

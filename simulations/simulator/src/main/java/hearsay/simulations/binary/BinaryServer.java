@@ -15,7 +15,7 @@ import hearsay.simulations.runtime.Simulation;
 import hearsay.simulations.serverlog.SentinelLogParser;
 import hearsay.simulations.serverlog.ServerEvent;
 import hearsay.simulations.status.MonitoredMaster;
-import hearsay.simulations.testbed.FileLine;
+import hearsay.simulations.syntax.FileLine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package hearsay.simulations.group;
 
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.hosting.IncludedFiles;
-import hearsay.simulations.testbed.FileLine;
+import hearsay.simulations.syntax.FileLine;
+import hearsay.simulations.syntax.ServerFiles;
 import hearsay.simulations.testbed.OwnDefaults;
-import hearsay.simulations.testbed.ServerFiles;
 import hearsay.simulations.text.InputException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package hearsay.simulations.testbed;
+package hearsay.simulations.syntax;
 
 import hearsay.node.command.Commands;
 import hearsay.node.config.ByteStrings;

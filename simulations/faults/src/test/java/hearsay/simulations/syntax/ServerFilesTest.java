@@ -1,4 +1,4 @@
-package hearsay.simulations.testbed;
+package hearsay.simulations.syntax;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

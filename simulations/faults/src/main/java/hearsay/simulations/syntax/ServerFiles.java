@@ -1,4 +1,4 @@
-package hearsay.simulations.testbed;
+package hearsay.simulations.syntax;
 
 import hearsay.node.config.StockConfig;
 import hearsay.node.version.ServerVersion;
