@@ -62,7 +62,7 @@ class ProtocolCommandIT {
     @Test
     void findings_are_reproduced_on_a_real_server() {
         assertThat(check(Path.of("..", "findings"), "--server", server("valkey-9.1"))).isZero();
-        assertThat(output.toString()).contains(": 9 known bugs, 0 failed.");
+        assertThat(output.toString()).contains(": 11 known bugs, 0 failed.");
     }
 
     @Test
