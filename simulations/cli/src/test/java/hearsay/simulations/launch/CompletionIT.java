@@ -37,7 +37,8 @@ class CompletionIT {
     void completes_commands_options_directives_and_values(String shell) throws Exception {
         assertThat(complete(shell, "hearsay stat")).containsExactly("status");
         assertThat(complete(shell, "hearsay up --mast"))
-                .containsExactlyInAnyOrder("--masters", "--masterauth", "--masteruser");
+                .containsExactlyInAnyOrder(
+                        "--masters", "--master-name", "--masterauth", "--masteruser");
         assertThat(complete(shell, "hearsay up --cluster ")).containsExactlyInAnyOrder("yes", "no");
         assertThat(complete(shell, "hearsay node --maxmemory-p"))
                 .containsExactly("--maxmemory-policy");
