@@ -42,7 +42,7 @@ public enum MessageType {
     SNAPSHOT_END,
     /// MIGRATE sends keys to its target.
     RESTORE,
-    /// One side of an atomic slot migration asks for the next phase, or announces it.
+    /// CLUSTER SYNCSLOTS, which requests or announces the next phase of an atomic migration.
     SYNCSLOTS;
 
     public static MessageType of(BusMessage.Type type) {
