@@ -27,6 +27,9 @@ public enum ServerEvent {
     REPLAY_FAILED,
     /// A replica opens a new connection to its master.
     CONNECTING_TO_MASTER,
+    /// A replica has finished its handshake, and asks for its master's data.
+    PSYNC_SENT,
+
     /// A master has accepted a replica's request to sync.
     SYNC_REQUESTED,
     /// A replica continues with the data that it has.
@@ -81,6 +84,8 @@ public enum ServerEvent {
                     Map.entry("Can't open or create the append-only file", LOAD_FAILED),
                     Map.entry("Bad file format reading the append only file", LOAD_FAILED),
                     Map.entry("The AOF file appendonly.aof", LOAD_FAILED),
+                    Map.entry("Trying a partial resynchronization", PSYNC_SENT),
+                    Map.entry("Partial resynchronization not possible", PSYNC_SENT),
                     Map.entry("Full resync from", FULL_SYNC_STARTED),
                     Map.entry("Synchronization with replica", FULL_SYNC_SERVED),
                     Map.entry("Successful partial resynchronization", PARTIAL_SYNC_ACCEPTED),

@@ -59,6 +59,13 @@ final class StateReader {
     private final Map<String, Map<String, Integer>> linkErrors = new HashMap<>(); // never iterated
 
     private final Map<String, List<String>> openedSlots = new HashMap<>(); // never iterated
+
+    /// The replicas whose request to sync is only in their own log so far.
+    private final Set<String> sentRequests = new HashSet<>(); // never iterated
+
+    /// The replicas whose request to sync is only in their master's log so far.
+    private final Set<String> acceptedRequests = new HashSet<>(); // never iterated
+
     private boolean isCluster;
     private long nanos;
     private String subject = "";
@@ -326,6 +333,7 @@ final class StateReader {
             case TILT_EXITED -> enter(State.UNTILTED, "left TILT");
             case MASTER_LINK_LOST -> loseLink();
             case CONNECTING_TO_MASTER -> {
+                sentRequests.remove(subject);
                 if (!states.isIn(subject, State.LINK_DOWN)) loseLink();
             }
             case FULL_SYNC_STARTED ->
@@ -345,7 +353,10 @@ final class StateReader {
             case SAVE_FAILED, AOF_FAILED -> {
                 if (entry.level() == Log.Level.WARNING) enter(State.SAVE_FAILING, "failed to save");
             }
-            case SYNC_REQUESTED -> ServerEvent.replicaOf(line).ifPresent(this::awaitSnapshot);
+            case PSYNC_SENT -> onSyncRequest(subject, sentRequests);
+            case SYNC_REQUESTED ->
+                    ServerEvent.replicaOf(line)
+                            .ifPresent(replica -> onSyncRequest(replica, acceptedRequests));
             case SAVE_FINISHED, AOF_RECOVERED -> enter(State.SAVING, "saved again");
             case LOAD_FAILED, REPLAY_FAILED, CRASHED ->
                     enter(State.SETBACK, "logged \"" + line + "\"");
@@ -390,10 +401,20 @@ final class StateReader {
         loseLink();
     }
 
-    private void awaitSnapshot(String replica) {
+    /// A replica waits once both ends have logged its request. Real logs have no order within a
+    /// millisecond, so the master's line can precede all that the replica logged on its way there.
+    private void onSyncRequest(String replica, Set<String> requestsOfOneEnd) {
+        requestsOfOneEnd.add(replica);
+        if (!sentRequests.contains(replica) || !acceptedRequests.contains(replica)) return;
+        sentRequests.remove(replica);
+        acceptedRequests.remove(replica);
         if (states.isIn(replica, State.LINK_DOWN))
             states.enter(
-                    nanos, replica, State.WAITING, subject, "waited for a snapshot of " + PEER);
+                    nanos,
+                    replica,
+                    State.WAITING,
+                    masterOf(replica),
+                    "waited for a snapshot of " + PEER);
     }
 
     /// A promoted replica logs the loss of its link too.
@@ -415,9 +436,13 @@ final class StateReader {
                     subject, State.LINK_DOWN, unused -> LINK_DOWN + " (" + entry.text() + ")");
     }
 
-    /// Returns the master of the subject, or "" if it is no replica.
     private String master() {
-        return states.find(subject, Aspect.ROLE)
+        return masterOf(subject);
+    }
+
+    /// Returns a node's master, or "" if it is no replica.
+    private String masterOf(String node) {
+        return states.find(node, Aspect.ROLE)
                 .filter(role -> role.state() == State.REPLICA)
                 .map(Change::peer)
                 .orElse("");
