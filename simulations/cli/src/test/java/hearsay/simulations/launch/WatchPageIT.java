@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
+import redis.clients.jedis.Jedis;
 
 @DisplayName("The web page of a running cluster")
 class WatchPageIT {
@@ -98,14 +99,15 @@ class WatchPageIT {
                 });
     }
 
-    /// The node timeout leaves the time to see the dead master's slots, even on a busy machine.
+    /// A busy machine stalls a new JVM for up to ten seconds. So only the nodes that must notice
+    /// the partition get a short node timeout, and only then. They cannot outvote a healthy master.
     @ParameterizedTest
     @CsvSource({"redis, 40", "akka, 50"})
     void picture_follows_gossip_migrations_and_a_failover(String bus, int offset) throws Exception {
         int port = FIRST_PORT + offset;
         withPage(
                 port,
-                List.of("--jvms", "3", "--cluster-bus", bus, "--cluster-node-timeout", "4000"),
+                List.of("--jvms", "3", "--cluster-bus", bus, "--cluster-node-timeout", "60s"),
                 (browser, cluster) -> {
                     var hearsay = new ClusterCommands(cluster.directory());
                     browser.awaitText(".messages .routine title", "PING, from ");
@@ -118,6 +120,7 @@ class WatchPageIT {
 
                     hearsay.require("partition %s", port + 1);
                     browser.awaitText(".node.cut-off .below", "cut off");
+                    for (int node : List.of(port + 4, port, port + 2)) shortenNodeTimeout(node);
                     browser.awaitText("#answer .sentences", "0-599 5461-10922");
                     browser.awaitText(".ring .served title", "slots 0-599: " + (port + 4));
                     assertThat(browser.executeScript(SHOW_FAILURE_SCRIPT))
@@ -127,6 +130,13 @@ class WatchPageIT {
                     hearsay.require("kill %s", port + 4);
                     browser.awaitText(".ring .unserved title", "slots 0-599: no master");
                 });
+    }
+
+    /// Four seconds leave the time to see the dead master's slots.
+    private static void shortenNodeTimeout(int port) {
+        try (var node = new Jedis("127.0.0.1", port, 60_000)) {
+            node.configSet("cluster-node-timeout", "4000");
+        }
     }
 
     @Test
