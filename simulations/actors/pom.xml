@@ -36,12 +36,6 @@
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>
     </dependency>
-    <!-- Hearsay's own modules are unpacked into the jar. -->
-    <dependency>
-      <groupId>hearsay</groupId>
-      <artifactId>testkit-classes</artifactId>
-      <scope>provided</scope>
-    </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
@@ -134,4 +128,22 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Always active. The published POM leaves out profiles, and must not name a module that is not published. -->
+    <profile>
+      <id>unpublished-modules</id>
+      <activation>
+        <file><exists>pom.xml</exists></file>
+      </activation>
+      <dependencies>
+        <!-- Hearsay's own modules are unpacked into the jar. -->
+        <dependency>
+          <groupId>hearsay</groupId>
+          <artifactId>testkit-classes</artifactId>
+          <scope>provided</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -171,6 +171,7 @@
               </goals>
               <configuration>
                 <flattenMode>oss</flattenMode>
+                <pomElements><profiles>remove</profiles></pomElements>
                 <outputDirectory>${project.build.directory}</outputDirectory>
                 <flattenedPomFilename>${users.pom}</flattenedPomFilename>
               </configuration>

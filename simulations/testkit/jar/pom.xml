@@ -15,6 +15,35 @@
   <name>Hearsay test kit</name>
   <description>Real Redis nodes for a user's tests: its own API on the class path, and nothing else.</description>
 
+  <!-- The jar contains the nodes' libraries, so all of these apply. THIRD-PARTY.md has the details. -->
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0</url>
+      <comments>Hearsay, and the contained libraries that no other licence here names</comments>
+    </license>
+    <license>
+      <name>BSD-3-Clause</name>
+      <url>https://spdx.org/licenses/BSD-3-Clause.html</url>
+      <comments>The contained ASM and Protocol Buffers</comments>
+    </license>
+    <license>
+      <name>EPL-2.0</name>
+      <url>https://www.eclipse.org/legal/epl-2.0</url>
+      <comments>The contained Logback, which is also available under LGPL-2.1</comments>
+    </license>
+    <license>
+      <name>MIT</name>
+      <url>https://spdx.org/licenses/MIT.html</url>
+      <comments>The contained Bouncy Castle, SLF4J and uPlot</comments>
+    </license>
+    <license>
+      <name>MIT-0</name>
+      <url>https://spdx.org/licenses/MIT-0.html</url>
+      <comments>The contained Reactive Streams</comments>
+    </license>
+  </licenses>
+
   <properties>
     <bundle.name>classes</bundle.name>
     <users.pom>kit.pom</users.pom>
@@ -59,20 +88,6 @@
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-data-redis</artifactId>
       <scope>provided</scope>
-    </dependency>
-    <!-- Declared for build order only. Its jars are copied below. -->
-    <dependency>
-      <groupId>hearsay</groupId>
-      <artifactId>testkit-nodes</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
   </dependencies>
 
@@ -250,6 +265,29 @@
   </build>
 
   <profiles>
+    <!-- Always active. The published POM leaves out profiles, and must not name a module that is not published. -->
+    <profile>
+      <id>unpublished-modules</id>
+      <activation>
+        <file><exists>pom.xml</exists></file>
+      </activation>
+      <dependencies>
+        <!-- Declared for build order only. Its jars are copied below. -->
+        <dependency>
+          <groupId>hearsay</groupId>
+          <artifactId>testkit-nodes</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>provided</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>lint</id>
       <!-- Lets Error Prone check the test without packaging the kit. -->

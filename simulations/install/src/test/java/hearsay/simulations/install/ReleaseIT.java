@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
@@ -75,6 +76,34 @@ class ReleaseIT {
         assertThat(classes)
                 .filteredOn(name -> name.contains(".class"))
                 .allMatch(name -> name.startsWith("hearsay/") || name.equals("module-info.class"));
+    }
+
+    @Test
+    void published_poms_name_only_published_artifacts() throws IOException {
+        var ours = Pattern.compile("<groupId>hearsay</groupId>\\s*<artifactId>([^<]+)");
+        var named = new HashSet<String>();
+        for (Path pom : files(TESTKIT, "*.pom"))
+            ours.matcher(Files.readString(pom)).results().forEach(each -> named.add(each.group(1)));
+
+        assertThat(named).containsExactlyInAnyOrder("testkit", "virtual-time", "actors");
+    }
+
+    @Test
+    void pom_of_the_kit_names_the_licence_of_each_jar_in_it() throws IOException {
+        var jars = names(KIT).stream().map(name -> name.replaceFirst(".*/jars/lib/", "")).toList();
+        var licences = new HashSet<String>();
+        for (String row : Files.readAllLines(Path.of("../../THIRD-PARTY.md"))) {
+            if (!row.startsWith("| `")) continue;
+            String[] cells = row.split("\\|", -1);
+            var globs = Pattern.compile("`([^`]+)`").matcher(cells[1]).results();
+            if (globs.map(glob -> glob.group(1).replace("*", ".*"))
+                    .anyMatch(pattern -> jars.stream().anyMatch(jar -> jar.matches(pattern))))
+                licences.add(cells[3].strip().split(",|[.]? ", -1)[0]);
+        }
+
+        assertThat(licences).hasSizeGreaterThan(1);
+        assertThat(Files.readString(TESTKIT.resolve("kit.pom")))
+                .contains(licences.stream().map("<name>%s</name>"::formatted).toList());
     }
 
     @Test
