@@ -65,8 +65,16 @@ class SimCommandIT {
     }
 
     @Test
+    void list_begins_with_a_dozen_scenarios_and_leads_to_the_others() {
+        String out = hearsay("sim", "--list").out;
+
+        assertThat(out.lines().filter(line -> line.matches("  [a-z-]+"))).hasSize(12);
+        assertThat(out).contains("sim --list --all");
+    }
+
+    @Test
     void lists_catalogue() {
-        CommandResult result = hearsay("sim", "--list");
+        CommandResult result = hearsay("sim", "--list", "--all");
 
         assertEquals(0, result.exitCode);
         for (String name : ScenarioCatalogue.names())
@@ -75,7 +83,8 @@ class SimCommandIT {
 
     @Test
     void lists_known_bugs_alone_and_with_catalogue() {
-        for (CommandResult result : List.of(hearsay("sim", "museum"), hearsay("sim", "--list"))) {
+        for (CommandResult result :
+                List.of(hearsay("sim", "museum"), hearsay("sim", "--list", "--all"))) {
             assertEquals(0, result.exitCode);
             for (String name : ScenarioCatalogue.knownBugNames())
                 assertTrue(result.out.contains(name + "  "), name);

@@ -6,7 +6,6 @@ import hearsay.simulations.branch.Branch;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.console.CommandOptions;
 import hearsay.simulations.console.FileException;
-import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.OutputPath;
@@ -39,7 +38,6 @@ import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFormatter;
 import hearsay.simulations.scenario.ScenarioRun;
-import hearsay.simulations.scenario.ScenarioSubject;
 import hearsay.simulations.text.Durations;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -51,9 +49,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -118,7 +114,7 @@ public final class SimCommand implements Callable<Integer> {
 
     @Option(
             names = "--list",
-            description = "Lists the built-in scenarios with parameters and invariants.")
+            description = "Lists a dozen built-in scenarios to start from; with --all, every one.")
     private boolean list;
 
     @Option(names = "--seed", paramLabel = "N", description = "Runs one seed (default: 1).")
@@ -200,7 +196,10 @@ public final class SimCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         if (list && !scenarioName.isEmpty())
             CommandOptions.warn(spec, "--list runs nothing, so " + scenarioName + " is ignored.");
-        if (list) return listScenarios();
+        if (list) {
+            ScenarioList.print(showAll, writer());
+            return Outcome.PASSED.exitCode();
+        }
         if (scenarioName.isEmpty())
             throw usageError(
                     "Missing scenario. "
@@ -366,46 +365,6 @@ public final class SimCommand implements Callable<Integer> {
 
         if (options.hasUserClasses())
             throw usageError("Classes from --class-path run only on this machine; remove --on.");
-    }
-
-    private void printScenario(String name, Scenario scenario) {
-        writer().println("  " + name);
-        writer().println("      " + scenario.description());
-        if (scenario.parameters().isEmpty()) return;
-        writer().println(
-                        scenario.parameters().entrySet().stream()
-                                .map(entry -> entry.getKey() + "=" + entry.getValue())
-                                .collect(Collectors.joining(" ", "      --set ", "")));
-    }
-
-    private int listScenarios() {
-        var entries = new TreeMap<String, JsonObject>();
-        for (ScenarioSubject subject : ScenarioSubject.values()) {
-            writer().println(subject.heading());
-            for (String name : subject.scenarios()) {
-                Scenario scenario = ScenarioCatalogue.scenario(name);
-                printScenario(name, scenario);
-                entries.put(
-                        name,
-                        new JsonObject()
-                                .put("name", name)
-                                .put("description", scenario.description())
-                                .put("parameters", scenario.parameters())
-                                .put("subject", subject.heading()));
-            }
-            writer().println();
-        }
-        entries.values().forEach(entry -> JsonReport.add(writer(), "scenarios", entry));
-        writer().println(
-                        "The museum: former bugs of Redis and Valkey, each run under the old rule");
-        writer().println("and under the rule that fixed it");
-        writer().println();
-        KnownBugRunner.printAll(writer());
-        writer().println();
-        JsonReport.put(writer(), "invariants", Scenario.allInvariants());
-        writer().println("Invariants: " + String.join(", ", Scenario.allInvariants()));
-        writer().flush();
-        return Outcome.PASSED.exitCode();
     }
 
     private int runSeed(Scenario scenario, long seedValue)
