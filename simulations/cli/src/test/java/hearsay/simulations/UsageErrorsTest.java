@@ -2,6 +2,7 @@ package hearsay.simulations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.console.ProgramName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +37,33 @@ class UsageErrorsTest {
         var result = CliResult.run((command + " --dir " + directory).split(" ", -1));
 
         assertThat(result.exitCode()).as(result.output()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "start, up",
+        "Start --port 7000, up",
+        "migrate, cluster reshard",
+        "cluster migrate, cluster reshard",
+        "reshrad, cluster reshard",
+        "protocol, check protocol",
+        "check protocl, check protocol",
+        "statsu, status",
+        "simulate kill-master, sim"
+    })
+    void unknown_command_suggests_the_listed_one_that_it_means(String typed, String meant) {
+        var result = CliResult.run(typed.split(" ", -1));
+
+        assertThat(result.exitCode()).isEqualTo(2);
+        assertThat(result.output())
+                .contains("Did you mean: " + ProgramName.NAME + " " + meant + "\n");
+    }
+
+    @Test
+    void unknown_command_without_a_meaning_gets_no_guess() {
+        assertThat(CliResult.run("xylophone").output())
+                .startsWith("There is no command 'xylophone'.")
+                .doesNotContain("Did you mean");
     }
 
     @Test

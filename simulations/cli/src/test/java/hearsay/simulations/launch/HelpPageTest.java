@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.CliResult;
 import hearsay.simulations.Launcher;
+import hearsay.simulations.evidence.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -47,6 +51,29 @@ class HelpPageTest {
             help.append(CliResult.run(name, "--help").assertSuccess());
         for (String name : commands)
             if (!listed.contains(name)) assertThat(help).containsPattern("\\b" + name + "\\b");
+    }
+
+    /// Finds a hidden alias after the program's name, or after a placeholder for it.
+    @Test
+    void messages_name_no_command_that_the_help_hides() throws IOException {
+        var hiddenAlias =
+                Pattern.compile(
+                        "(NAME\\s*\\+ \"|%(\\d\\$)?s|\\./hearsay|NAME}) (add|remove|reshard|rebalance|fix|experiment|claim)[ %\"`]");
+        List<String> found = new ArrayList<>();
+        for (Path sources : Checkout.sourceDirectories()) {
+            if (!Files.isDirectory(sources.resolve("main"))) continue;
+            try (var files = Files.walk(sources.resolve("main"))) {
+                for (Path file :
+                        files.filter(each -> each.toString().matches(".*[.](java|conf|js)"))
+                                .toList())
+                    hiddenAlias
+                            .matcher(Files.readString(file).replaceAll("(?m)^\\s*//.*", ""))
+                            .results()
+                            .forEach(match -> found.add(file.getFileName() + ": " + match.group()));
+            }
+        }
+
+        assertThat(found).isEmpty();
     }
 
     @Test

@@ -117,7 +117,7 @@ public final class ClaimsCommand implements Callable<Integer> {
         seeds.checkAgainstSeed(spec);
 
         if (watch && claimIds.size() != 1)
-            throw usageError("--watch needs exactly one claim, as in: claim R01 --watch");
+            throw usageError("--watch needs exactly one claim, as in: check claim R01 --watch");
         if (port.isPresent() && !watch) throw usageError("--port requires --watch.");
         if (all && !claimIds.isEmpty()) throw usageError("Use either --all or claim IDs.");
         if (!report.validationError().isEmpty()) throw usageError(report.validationError());

@@ -60,13 +60,13 @@ final class OutcomeFormatter {
 
     /// Returns the command line that tests the claim with an additional fault.
     static String faultCommand(Claim claim) {
-        return "%s claim %s --fault %s"
+        return "%s check claim %s --fault %s"
                 .formatted(ProgramName.NAME, claim.id(), ShellQuoting.quote(claim.fault()));
     }
 
     /// Returns the command line that reproduces the outcome.
     static String reproduceCommand(ClaimOutcome outcome) {
-        String id = ProgramName.NAME + " claim " + outcome.claim().id();
+        String id = ProgramName.NAME + " check claim " + outcome.claim().id();
         return outcome.claim().isMeasured() ? id : id + " --seed " + outcome.firstSeed();
     }
 }

@@ -281,7 +281,7 @@ public final class AddCommand implements Callable<Integer> {
             out.println("\n" + new MachineLossAssessment(overview, cluster.dirOption()).describe());
         if (master.isEmpty())
             out.println(
-                    "\nIt serves no slot yet:  %3$s reshard%1$s --to %2$s --slots N   or   %3$s rebalance%1$s --use-empty-masters"
+                    "\nIt serves no slot yet:  %3$s cluster reshard%1$s --to %2$s --slots N   or   %3$s cluster rebalance%1$s --use-empty-masters"
                             .formatted(cluster.dirOption(), added.port(), ProgramName.NAME));
         out.flush();
     }

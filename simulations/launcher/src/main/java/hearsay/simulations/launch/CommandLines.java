@@ -52,15 +52,17 @@ public final class CommandLines {
     }
 
     // spotless:off
-    private static final List<RenamedFlag> RENAMED_FLAGS = List.of(
-            new RenamedFlag("--at-once", "--parallel"),
-            new RenamedFlag("--from",    "--since"),
-            new RenamedFlag("--key",     "--cert-key"),
-            new RenamedFlag("--out",     "--out-file"),
-            new RenamedFlag("--real",    "--real-ports"),
-            new RenamedFlag("--threads", "--parallel"),
-            new RenamedFlag("--user",    "--client-user"),
-            new RenamedFlag("--watch",   "--recovery-timeout"));
+    private static final List<RenamedFlag> RENAMED_FLAGS =
+            List.of(
+                    new RenamedFlag("--at-once", "--parallel"),
+                    new RenamedFlag("--from", "--since"),
+                    new RenamedFlag("--key", "--cert-key"),
+                    new RenamedFlag("--out", "--out-file"),
+                    new RenamedFlag("--real", "--real-ports"),
+                    new RenamedFlag("--threads", "--parallel"),
+                    new RenamedFlag("--user", "--client-user"),
+                    new RenamedFlag("--watch", "--recovery-timeout"));
+
     // spotless:on
 
     private CommandLines() {}
@@ -198,6 +200,9 @@ public final class CommandLines {
             err.println(
                     "No command was given. %1$s up launches a cluster; %1$s --help lists all commands."
                             .formatted(ProgramName.NAME));
+        } else if (error instanceof UnmatchedArgumentException unmatched
+                && isUnknownCommand(unmatched)) {
+            err.println(describeUnknownCommand(unmatched.getUnmatched().getFirst(), command));
         } else {
             err.println(messageOf(error));
             if (!UnmatchedArgumentException.printSuggestions(error, err))
@@ -206,6 +211,24 @@ public final class CommandLines {
         int exitCode = command.getCommandSpec().exitCodeOnInvalidInput();
         printJsonError(command, List.of(arguments), messageOf(error), exitCode);
         return exitCode;
+    }
+
+    private static boolean isUnknownCommand(UnmatchedArgumentException error) {
+        CommandSpec command = error.getCommandLine().getCommandSpec();
+        return !command.subcommands().isEmpty()
+                && command.positionalParameters().isEmpty()
+                && !error.getUnmatched().isEmpty()
+                && !error.isUnknownOption();
+    }
+
+    private static String describeUnknownCommand(String word, CommandLine parent) {
+        CommandSpec command = parent.getCommandSpec();
+        String hint =
+                CommandHints.suggest(word, command.root().commandLine())
+                        .map(meant -> "Did you mean: " + ProgramName.NAME + " " + meant + "\n")
+                        .orElse("");
+        return "There is no command '%s'. %s%s --help lists the commands."
+                .formatted(word, hint, command.qualifiedName());
     }
 
     /// Shortens picocli's introduction of a wrong time, size or seed to the name of the option.

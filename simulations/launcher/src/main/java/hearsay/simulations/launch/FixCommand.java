@@ -82,7 +82,7 @@ public final class FixCommand extends SlotMoveCommand {
                     failure.text()
                             + "\nThe repair is not complete. No data is lost: run "
                             + ProgramName.NAME
-                            + " fix again.");
+                            + " cluster fix again.");
         }
         JsonReport.put(out(), "conflictingKeys", conflicts);
         if (!conflicts.isEmpty()) {

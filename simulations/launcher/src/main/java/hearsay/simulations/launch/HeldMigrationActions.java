@@ -39,7 +39,7 @@ record HeldMigrationActions(SlotMoveCommand command, ClusterConnections connecti
             if (mover.isStopped()) return CommandFailedException.FAILED;
         } catch (NodeRequestException failure) {
             throw new CommandFailedException(
-                    "%s%nSome slots may be open. To close them: %s fix%s"
+                    "%s%nSome slots may be open. To close them: %s cluster fix%s"
                             .formatted(failure.text(), ProgramName.NAME, options));
         }
         JsonReport.put(out, "openSlots", moves.stream().map(SlotMove::slot).toList());
@@ -74,7 +74,7 @@ record HeldMigrationActions(SlotMoveCommand command, ClusterConnections connecti
     }
 
     static String describeEndings(String clusterOptions) {
-        return "Finish it:    %1$s reshard --finish%2$s\nRoll it back: %1$s reshard --roll-back%2$s"
+        return "Finish it:    %1$s cluster reshard --finish%2$s\nRoll it back: %1$s cluster reshard --roll-back%2$s"
                 .formatted(ProgramName.NAME, clusterOptions);
     }
 

@@ -37,7 +37,7 @@ record MachineLossAssessment(ClusterOverview overview, String dirOption) {
     }
 
     private String formatWarning(Row replica) {
-        return "%1$s is on host %2$s with its master %3$s, so both would fail together. To fix this: %4$s add --replica-of %3$s%5$s, then %4$s remove %1$s%5$s"
+        return "%1$s is on host %2$s with its master %3$s, so both would fail together. To fix this: %4$s cluster add --replica-of %3$s%5$s, then %4$s cluster remove %1$s%5$s"
                 .formatted(
                         replica.member().port(),
                         replica.member().machine(),

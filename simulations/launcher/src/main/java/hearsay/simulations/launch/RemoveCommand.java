@@ -93,7 +93,7 @@ public final class RemoveCommand extends SlotMoveCommand {
                         .noneMatch(m -> !m.id().equals(node.id()) && !m.slots().isEmpty());
         if (isOnlyMaster)
             throw new InvalidPlanException(
-                    "%s is the only master with slots, so no other can take them. Move them to a master without slots first: %s reshard"
+                    "%s is the only master with slots, so no other can take them. Move them to a master without slots first: %s cluster reshard"
                             .formatted(node.address(), ProgramName.NAME));
         return RebalancePlanner.planDrain(topology, node);
     }

@@ -147,7 +147,7 @@ record Rollback(SlotMoveCommand command, ClusterConnections connections) {
     private void reportUnfinished(RollbackJournal journal, MergedTopology topology) {
         String advice =
                 Files.exists(journal.file())
-                        ? "Resume it: %s reshard --roll-back%s"
+                        ? "Resume it: %s cluster reshard --roll-back%s"
                                 .formatted(
                                         ProgramName.NAME, command.addressOptions().toCommandLine())
                         : describeManualEnding(journal, topology);
@@ -158,7 +158,7 @@ record Rollback(SlotMoveCommand command, ClusterConnections connections) {
 
     private String describeManualEnding(RollbackJournal journal, MergedTopology topology) {
         var back = journal.held().stream().map(SlotMove::reversed).toList();
-        return "Run %s fix%s, and then use reshard for those of these slots that are not back:%n%s"
+        return "Run %s cluster fix%s, and then use cluster reshard for those of these slots that are not back:%n%s"
                 .formatted(
                         ProgramName.NAME,
                         command.addressOptions().toCommandLine(),

@@ -237,7 +237,7 @@ abstract class SlotMoveCommand implements Callable<Integer> {
             out().println(
                             "To repair them, when every slot has a master again:  "
                                     + ProgramName.NAME
-                                    + " fix"
+                                    + " cluster fix"
                                     + addressOptions.toCommandLine());
         }
         out().flush();
@@ -261,7 +261,7 @@ abstract class SlotMoveCommand implements Callable<Integer> {
                 System.err.println(
                         "Some slots may be half moved: "
                                 + ProgramName.NAME
-                                + " fix finds and repairs them.");
+                                + " cluster fix finds and repairs them.");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

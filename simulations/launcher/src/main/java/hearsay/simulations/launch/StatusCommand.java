@@ -98,7 +98,7 @@ public final class StatusCommand implements Callable<Integer> {
         out.println(
                 open.stream().allMatch(OpenSlots::isOpenOnBoth)
                         ? HeldMigrationActions.describeEndings(cluster.dirOption())
-                        : "Repair it: " + ProgramName.NAME + " fix" + cluster.dirOption());
+                        : "Repair it: " + ProgramName.NAME + " cluster fix" + cluster.dirOption());
     }
 
     private void printClientFaults(PrintWriter out) throws IOException {

@@ -35,7 +35,7 @@ public final class HeldMigration {
                 return new SlotMove(state.slot(), from, to);
         }
         throw new InvalidPlanException(
-                "The nodes disagree about the migration of slot %s, as they do after a failover. %s fix repairs that."
+                "The nodes disagree about the migration of slot %s, as they do after a failover. %s cluster fix repairs that."
                         .formatted(state.slot(), ProgramName.NAME));
     }
 }

@@ -61,7 +61,7 @@ public final class ReshardPlanner {
                     ReshardPreconditions.describeSlots(unowned, "is served", "are served")
                             + " by no master. "
                             + ProgramName.NAME
-                            + " fix assigns such slots"
+                            + " cluster fix assigns such slots"
                             + " to a master.");
         List<SlotMove> moves = new ArrayList<>();
         for (int slot = slots.next(0); slot >= 0; slot = slots.next(slot + 1)) {

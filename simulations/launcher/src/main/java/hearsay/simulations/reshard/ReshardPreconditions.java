@@ -30,7 +30,7 @@ public final class ReshardPreconditions {
                     describeSlots(topology.contestedSlots(), "is claimed", "are claimed")
                             + " by more than one master. "
                             + ProgramName.NAME
-                            + " fix repairs that.");
+                            + " cluster fix repairs that.");
         for (Map.Entry<String, SlotSet> staleView : topology.staleViews().entrySet())
             throw new InvalidPlanException(
                     "%s does not know yet which master owns %s. Wait a moment; if that does not help, %s cluster fix repairs it."

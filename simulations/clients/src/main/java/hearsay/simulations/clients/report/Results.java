@@ -120,7 +120,7 @@ public final class Results {
                         cell.situation().source()));
         arguments.addAll(commonArguments);
         return ProgramName.NAME
-                + " clients "
+                + " check clients "
                 + arguments.stream().map(ShellQuoting::quote).collect(Collectors.joining(" "));
     }
 
