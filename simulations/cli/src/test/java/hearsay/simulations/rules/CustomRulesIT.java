@@ -257,13 +257,11 @@ full-pause        | hearsay-rules=full-pause
         assertThat(output).contains("there is no class 'my.Fast'");
     }
 
-    /// The masters vote although nobody waits for them. So the rule does harm only where a fault
-    /// keeps them from voting, which happens in about one run of forty.
     @Test
     void search_finds_an_unsafe_rule() {
         run(
                 1,
-                "search --runs 80 --examples 0 --parallel 1 --set rules=my.NoVotes --out",
+                "search --runs 10 --examples 0 --parallel 1 --set rules=my.NoVotes --out",
                 directory);
 
         assertThat(output).contains("with the rules my.NoVotes", "votes-suffice");

@@ -152,7 +152,8 @@ final class Search implements Exploration {
         if (!repeats.isEmpty()) return Optional.of(start(repeats.remove()));
         if (trialCount >= plan.maxRuns()) return Optional.empty();
         trialCount++;
-        return Optional.of(start(new Run(generator.draw(releases()), Optional.empty())));
+        Trial trial = rules.isPresent() ? generator.drawForRules(releases()) : generator.draw(releases());
+        return Optional.of(start(new Run(trial, Optional.empty())));
     }
 
     private List<Release> releases() {

@@ -45,7 +45,15 @@ final class TrialGenerator {
 
     /// @param releases those of the servers, which decide the directives
     Trial draw(List<Release> releases) {
-        Setting topology = random.nextBoolean() ? Setting.drawPlain(random) : Setting.draw(random);
+        return draw(random.nextBoolean() ? Setting.drawPlain(random) : Setting.draw(random), releases);
+    }
+
+    /// Draws a cluster or a Sentinel group, because no protocol rule applies to plain replication.
+    Trial drawForRules(List<Release> releases) {
+        return draw(Setting.draw(random), releases);
+    }
+
+    private Trial draw(Setting topology, List<Release> releases) {
         Setting setting = DataDirectives.addTo(topology, releases, random);
         List<StepKind> kinds = drawKinds(setting);
         if (setting.isPlain())
