@@ -35,6 +35,10 @@ public record ClientFaultRule(
         this(action, filter, 0, UNLIMITED, 1);
     }
 
+    boolean hitsEveryMatch() {
+        return skip == 0 && times == UNLIMITED && probability == 1;
+    }
+
     /// The effect of a rule.
     public sealed interface Action {
 

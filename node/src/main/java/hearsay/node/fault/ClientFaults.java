@@ -184,6 +184,21 @@ public final class ClientFaults {
         return null;
     }
 
+    /// Returns the oldest rule that slows all output to a client, without counting a hit. A rule
+    /// that selects commands, or only some of its matches, slows only their replies.
+    synchronized @Nullable Hit findSlowReader(Event event) {
+        for (var armed : rules)
+            if (armed.matches(event) && armed.rule.hitsEveryMatch())
+                return new Hit(
+                        armed.id,
+                        armed.rule,
+                        event.node(),
+                        event.client().address(),
+                        "",
+                        armed.applied);
+        return null;
+    }
+
     void addRemovalListener(Runnable listener) {
         removalListeners.add(listener);
     }

@@ -7,6 +7,7 @@ import hearsay.node.link.Link;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A node's output to one client, in which the replies to logged commands are marked by position.
@@ -28,6 +29,7 @@ final class MarkedOutput {
     private final Link link;
     private final OutputQueue queue;
     private final Runnable beforeUnmarked;
+    private final Consumer<byte[]> queueUnmarked;
     private final ArrayDeque<Mark> marks = new ArrayDeque<>();
     private final ArrayDeque<ByteBuffer> diverted = new ArrayDeque<>();
 
@@ -40,10 +42,12 @@ final class MarkedOutput {
     private long faultEnd = -1;
 
     /// @param beforeUnmarked runs before diverted bytes that belong to no mark are queued
-    MarkedOutput(Link link, OutputQueue queue, Runnable beforeUnmarked) {
+    MarkedOutput(
+            Link link, OutputQueue queue, Runnable beforeUnmarked, Consumer<byte[]> queueUnmarked) {
         this.link = link;
         this.queue = queue;
         this.beforeUnmarked = beforeUnmarked;
+        this.queueUnmarked = queueUnmarked;
     }
 
     /// Returns the position of the next byte that the node writes.
@@ -117,7 +121,7 @@ final class MarkedOutput {
     private void passUnmarked(long end) {
         if (end <= passed) return;
         beforeUnmarked.run();
-        queue.add(take(end), null);
+        queueUnmarked.accept(take(end));
     }
 
     private byte[] take(long end) {

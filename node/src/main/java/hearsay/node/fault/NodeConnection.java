@@ -100,7 +100,7 @@ final class NodeConnection extends TrackedConnection implements RequestWatcher {
         this.node = node;
         this.session = session;
         this.batch = batch;
-        replies = new MarkedOutput(client, output, this::beforePush);
+        replies = new MarkedOutput(client, output, this::beforePush, this::addPush);
         identity = ClientIdentity.anonymous(client.remoteAddress());
         held.setMaxBulkLength(MAX_HELD_BYTES);
     }

@@ -90,13 +90,15 @@ final class OutputQueue {
                 add(chunk);
                 waitFor(delay.by().toNanos(), chunk);
             }
-            case SlowReply slow -> {
-                var chunk = new Chunk(reply, logged);
-                chunk.rule = rule;
-                chunk.bytesPerSecond = slow.bytesPerSecond();
-                add(chunk);
-            }
+            case SlowReply slow -> addSlowly(reply, logged, rule, slow);
         }
+    }
+
+    void addSlowly(byte[] bytes, @Nullable LogElement logged, long rule, SlowReply slow) {
+        var chunk = new Chunk(bytes, logged);
+        chunk.rule = rule;
+        chunk.bytesPerSecond = slow.bytesPerSecond();
+        add(chunk);
     }
 
     private void add(Chunk chunk) {

@@ -262,7 +262,7 @@ final class ProxiedConnection extends TrackedConnection {
         switch (state.classify(frame, pairing.oldest())) {
             case PUSH -> {
                 trySilenceBeforePush();
-                output.add(isInternal() ? frame.bytes() : rewrite("", frame), null);
+                addPush(isInternal() ? frame.bytes() : rewrite("", frame));
             }
             case PARTIAL_REPLY -> output.add(frame.bytes(), null);
             case REPLY -> onReply(frame);

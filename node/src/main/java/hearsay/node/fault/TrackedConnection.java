@@ -5,6 +5,7 @@ import hearsay.node.fault.ClientFaultRule.DelayCommand;
 import hearsay.node.fault.ClientFaultRule.ReplyAction;
 import hearsay.node.fault.ClientFaultRule.RequestAction;
 import hearsay.node.fault.ClientFaultRule.Silence;
+import hearsay.node.fault.ClientFaultRule.SlowReply;
 import hearsay.node.fault.ClientFaults.Event;
 import hearsay.node.fault.ClientFaults.Hit;
 import hearsay.node.fault.LoggedCommand.Outcome;
@@ -205,6 +206,17 @@ abstract class TrackedConnection {
         silence(hit);
         holdOutput();
         return true;
+    }
+
+    /// Queues output that answers no tracked command, such as a published message.
+    final void addPush(byte[] bytes) {
+        var hit =
+                faults.hasRules() && !isInternal()
+                        ? faults.findSlowReader(
+                                event(SlowReply.class, List.of(), faults.generation()))
+                        : null;
+        if (hit == null) output.add(bytes, null);
+        else output.addSlowly(bytes, null, hit.id(), (SlowReply) hit.rule().action());
     }
 
     /// Stalls the input until the rule is removed. The held commands are lost if the client has

@@ -117,6 +117,27 @@ final class ClientFaultInterceptorTest extends ClientFaultContract {
     }
 
     @Test
+    void slow_reply_for_everything_also_slows_published_messages() {
+        var subscriber = connect();
+        subscriber.pipeline("SUBSCRIBE a");
+        subscriber.received.setLength(0);
+        add(new ClientFaultRule(new SlowReply(2), CommandFilter.ANY));
+        connect().pipeline("PUBLISH a m");
+        advance(2_000);
+        subscriber.expect("*3\r\n");
+    }
+
+    @Test
+    void published_message_does_not_use_up_a_single_slow_reply() {
+        var subscriber = connect();
+        subscriber.pipeline("SUBSCRIBE a");
+        subscriber.received.setLength(0);
+        add(new ClientFaultRule(new SlowReply(2), CommandFilter.ANY, 1, 1, 1));
+        connect().pipeline("PUBLISH a m");
+        subscriber.expect("*3\r\n$7\r\nmessage\r\n$1\r\na\r\n$1\r\nm\r\n");
+    }
+
+    @Test
     void delayed_command_runs_after_its_connection_was_reset() {
         record();
         once(new DelayCommand(Duration.ofSeconds(1)), "incr", "a");
