@@ -252,8 +252,12 @@ final class ReplicaProtocol {
         try {
             return snapshot.feed(bytes, from, to - from);
         } catch (RdbException | LoadException failure) {
+            // A line in place of the snapshot's header, such as an error, is no failure to load.
+            boolean hasBegun = snapshot.size() >= 0;
             fail(
-                    "Failed trying to load the MASTER synchronization DB from socket: "
+                    (hasBegun
+                                    ? "Failed trying to load the MASTER synchronization DB from socket: "
+                                    : "")
                             + failure.getMessage()
                             + (failure instanceof RdbException error ? error.advice() : ""));
         } catch (IOException e) {

@@ -66,7 +66,9 @@ final class StateReader {
     /// The replicas whose request to sync is only in their master's log so far.
     private final Set<String> acceptedRequests = new HashSet<>(); // never iterated
 
-    private boolean isCluster;
+    /// The replicas that have won an election or accepted a takeover, and are no masters yet.
+    private final Set<String> successors = new HashSet<>(); // never iterated
+
     private long nanos;
     private String subject = "";
 
@@ -244,8 +246,9 @@ final class StateReader {
         String former = master();
         enter(State.UNLINKED, "no longer replicated");
         if (!isPromotion) enter(State.INITIAL_MASTER, "came up as a master");
-        // Without cluster mode, the former master need not lose its role or its clients.
-        else if (former.isEmpty() || !isCluster) enter(State.MASTER, "became a master");
+        // Only a cluster's failover takes the former master's role and clients. A reset does not.
+        else if (!successors.remove(subject) || former.isEmpty())
+            enter(State.MASTER, "became a master");
         else {
             Integer count = votes.remove(subject);
             String slots = takenSlots.remove(subject);
@@ -259,7 +262,6 @@ final class StateReader {
     }
 
     private void onClusterEvent(ClusterLogEvent event, EventLogEntry entry) {
-        isCluster = true;
         switch (event) {
             case ClusterLogEvent.Suspected e ->
                     enter(State.SUSPECTS, names.of(e.node()), "suspected " + PEER + " (PFAIL)");
@@ -294,7 +296,11 @@ final class StateReader {
                     enter(State.SETBACK, "lost its epoch to " + names.of(e.claimant().id()));
             case ClusterLogEvent.ManualFailoverTimedOut e ->
                     enter(State.SETBACK, "gave up its manual failover");
-            case ClusterLogEvent.TakeoverAccepted e -> votes.remove(subject);
+            case ClusterLogEvent.ElectionWon e -> successors.add(subject);
+            case ClusterLogEvent.TakeoverAccepted e -> {
+                votes.remove(subject);
+                successors.add(subject);
+            }
             case ClusterLogEvent.SlotsTaken e ->
                     takenSlots.put(subject, " of " + SlotText.of(e.slots()));
             default -> {}

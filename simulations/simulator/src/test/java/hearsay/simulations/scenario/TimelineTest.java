@@ -54,6 +54,32 @@ class TimelineTest {
     }
 
     @Test
+    void replica_that_is_reset_replaces_no_master() {
+        assertThat(
+                        screenOf(
+                                "lasts = 3s, faults = [{ at = 1s, send = 7003, command = CLUSTER RESET }]"))
+                .contains("became a master")
+                .doesNotContain("replaced 7000");
+    }
+
+    @Test
+    void replica_logs_the_error_of_its_master_as_redis_does() {
+        String scenario =
+                """
+                world { standalone = yes }, lasts = 4s
+                faults = [
+                  { at = 1s, send = 7000, command = "ACL SETUSER default -psync -sync" }
+                  { at = 2s, send = 7000, command = "CLIENT KILL TYPE replica" }
+                ]
+                """;
+
+        assertThat(ScenarioFixture.run(scenario).eventLog().entries())
+                .anyMatch(entry ->
+                        entry.text()
+                                .startsWith("MASTER aborted replication with an error: NOPERM"));
+    }
+
+    @Test
     void split_cluster_tells_for_how_long_one_side_was_down() {
         var result =
                 ScenarioFixture.run(
