@@ -146,8 +146,14 @@ public record Headline(Tone tone, String label, String reason) {
     }
 
     private static String describeCourse(List<RunSummary> runs) {
-        String headline = runs.size() == 1 ? runs.getFirst().course().headline() : "";
-        return headline.isEmpty() ? "" : headline + " ";
+        if (runs.isEmpty()) return "";
+        RunSummary worst = Courses.worstOf(runs);
+        String headline = worst.course().headline();
+        if (headline.isEmpty()) return "";
+        if (runs.size() == 1) return headline + " ";
+        return runs.stream().allMatch(run -> run.course().headline().equals(headline))
+                ? "In every run: " + headline + " "
+                : "In the worst run: " + headline + " ";
     }
 
     private static Optional<Reading> worst(MetricId metric, List<RunRow> rows) {
