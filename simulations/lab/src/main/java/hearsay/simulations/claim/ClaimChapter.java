@@ -3,6 +3,7 @@ package hearsay.simulations.claim;
 /// The chapters of claims, each identified by the first letter of its claims' IDs.
 public enum ClaimChapter {
     CLUSTER('C', "Cluster"),
+    GOSSIP('G', "Gossip"),
     REPLICATION('R', "Replication"),
     SENTINEL('S', "Sentinel"),
     PERSISTENCE('P', "Persistence"),

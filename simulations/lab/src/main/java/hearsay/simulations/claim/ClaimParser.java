@@ -72,7 +72,7 @@ final class ClaimParser {
 
     private Claim parse(String text) {
         String id = fileName.substring(fileName.lastIndexOf('/') + 1).replace(".conf", "");
-        if (!id.matches("[CRSPMU][0-9]{2}"))
+        if (!id.matches("[CGRSPMU][0-9]{2}"))
             throw error(
                     0, "a claim file must be named after its chapter and a number, as in R10.conf");
         try {

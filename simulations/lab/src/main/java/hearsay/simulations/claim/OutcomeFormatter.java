@@ -15,14 +15,14 @@ final class OutcomeFormatter {
         Claim claim = outcome.claim();
         var text = new StringBuilder();
         text.append(claim.id()).append("  ").append(claim.question()).append("\n\n");
-        text.append("Claim: ").append(claim.statement()).append('\n');
-        text.append(verdictSentence(outcome)).append("\n\n");
         text.append(outcome.answer()).append("\n\n");
         for (SessionLine line : outcome.transcript()) {
             text.append(line.input()).append('\n');
             text.append(line.reply().indent(4));
         }
         if (!outcome.transcript().isEmpty()) text.append('\n');
+        text.append("Claim: ").append(claim.statement()).append('\n');
+        text.append(verdictSentence(outcome)).append("\n\n");
         text.append(table(outcome)).append('\n');
         for (Claim.PublishedResult published : claim.published())
             text.append(published.finding())
