@@ -1,23 +1,20 @@
 package hearsay.simulations.launch;
 
+import static hearsay.simulations.launch.LivePages.createSite;
+import static hearsay.simulations.launch.LivePages.serve;
+import static hearsay.simulations.launch.LivePages.withPage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.host.FreePorts;
 import hearsay.simulations.helpers.Browser;
 import hearsay.simulations.live.LiveSite;
-import hearsay.simulations.process.LaunchedClusterView;
-import hearsay.simulations.process.StateFile;
 import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Soak;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,32 +48,6 @@ class WatchPageIT {
             return new Promise(done => requestAnimationFrame(() => requestAnimationFrame(
                 () => done(document.querySelector('.inspector').innerText))));
             """;
-
-    /// A user's interaction with the page.
-    private interface PageAction {
-        void to(Browser browser, TemporaryCluster cluster) throws Exception;
-    }
-
-    private static void withPage(int port, List<String> options, PageAction action)
-            throws Exception {
-        List<String> args = new ArrayList<>(options);
-        args.addAll(List.of("--port", "" + port));
-        try (Browser browser = Browser.start();
-                var cluster = new TemporaryCluster(new PrintWriter(new StringWriter()))) {
-            CommandLines.run(
-                    new UpCommand(),
-                    Stream.concat(Stream.of("--dir=" + cluster.directory()), args.stream())
-                            .toList());
-            try (LiveSite site = createSite(cluster)) {
-                Thread server = Thread.startVirtualThread(() -> serve(site));
-                browser.open(URI.create(site.address()));
-                browser.awaitText("#cluster .node", "" + (port + 1));
-                action.to(browser, cluster);
-                server.interrupt();
-            }
-            cluster.markSucceeded();
-        }
-    }
 
     @Test
     void page_has_a_console_holds_a_migration_and_arms_a_client_fault() throws Exception {
@@ -245,23 +216,6 @@ return new Promise(done => new EventSource('/events').addEventListener('more', e
 }));
 """
                         .formatted(lane));
-    }
-
-    private static LiveSite createSite(TemporaryCluster cluster) throws IOException {
-        return new LiveSite(
-                LaunchedClusterView.of(cluster.directory()),
-                StateFile.read(cluster.directory()).orElseThrow(),
-                Optional.of(0),
-                true,
-                new WebPageCommands(ClusterCommandRunner.forDirectory(cluster.directory()), ""));
-    }
-
-    private static void serve(LiveSite site) {
-        try {
-            site.run();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     /// Selects a node and an action, and waits for the preview of its effects.

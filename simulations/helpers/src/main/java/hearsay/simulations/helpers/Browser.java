@@ -269,6 +269,27 @@ public final class Browser implements AutoCloseable {
         Files.write(file, Base64.getDecoder().decode(String.valueOf(screenshot.get("data"))));
     }
 
+    /// Saves a screenshot of the first matching element.
+    public void saveScreenshot(String css, Path file) throws IOException {
+        var box = findElement(css).getRect();
+        Map<String, Object> clip =
+                Map.of(
+                        "x",
+                        box.x,
+                        "y",
+                        box.y,
+                        "width",
+                        box.width,
+                        "height",
+                        box.height,
+                        "scale",
+                        1);
+        Map<String, Object> screenshot =
+                driver.executeCdpCommand(
+                        "Page.captureScreenshot", Map.of("clip", clip, "optimizeForSpeed", true));
+        Files.write(file, Base64.getDecoder().decode(String.valueOf(screenshot.get("data"))));
+    }
+
     /// Runs a script in the page and returns its result as text.
     public String executeScript(String text) {
         return String.valueOf(driver.executeScript(text));
