@@ -152,7 +152,8 @@ final class Search implements Exploration {
         if (!repeats.isEmpty()) return Optional.of(start(repeats.remove()));
         if (trialCount >= plan.maxRuns()) return Optional.empty();
         trialCount++;
-        Trial trial = rules.isPresent() ? generator.drawForRules(releases()) : generator.draw(releases());
+        Trial trial =
+                rules.isPresent() ? generator.drawForRules(releases()) : generator.draw(releases());
         return Optional.of(start(new Run(trial, Optional.empty())));
     }
 

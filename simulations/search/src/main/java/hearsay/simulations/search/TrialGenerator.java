@@ -45,7 +45,8 @@ final class TrialGenerator {
 
     /// @param releases those of the servers, which decide the directives
     Trial draw(List<Release> releases) {
-        return draw(random.nextBoolean() ? Setting.drawPlain(random) : Setting.draw(random), releases);
+        return draw(
+                random.nextBoolean() ? Setting.drawPlain(random) : Setting.draw(random), releases);
     }
 
     /// Draws a cluster or a Sentinel group, because no protocol rule applies to plain replication.
