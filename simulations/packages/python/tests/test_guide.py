@@ -12,7 +12,8 @@ GUIDE = "test-in-python.md"
 TABLES = tables(GUIDE)
 
 
-@pytest.mark.parametrize(("language", "source"), examples(GUIDE))
+# The first example must fail, which test_payment_example.py checks.
+@pytest.mark.parametrize(("language", "source"), examples(GUIDE)[1:])
 def test_example(language, source, tmp_path):
     assert language == "python", "No test runs this example."
     (tmp_path / "test_example.py").write_text(source)

@@ -51,8 +51,6 @@ class GuideCoverageTest {
             Pattern.compile(
                     "(?m)(?:^ *(?:\\$ )?|`)((?:(?:\\./)?hearsay|redis-cli|mvn|gradle|pip|npm|pytest) (?:(?! #)[^`\\n])+)");
 
-    private static final String GIT_INSTALL = "pip install \"git+URL";
-
     private static final Pattern WORD = Pattern.compile("(?:\"[^\"]*\"|'[^']*'|\\S)+");
 
     static List<String> scriptedPages() throws IOException {
@@ -69,14 +67,11 @@ class GuideCoverageTest {
 
     /// Returns whether a command builds the project, which a test cannot do from within the build.
     static boolean isBuildCommand(String command) {
-        return command.contains("mvn ")
-                || command.startsWith("simulations/packages/build")
-                || command.startsWith(GIT_INSTALL);
+        return command.contains("mvn ") || command.startsWith("simulations/packages/build");
     }
 
     /// Returns the text by which `.ci/run` runs a build command.
     private static String stepOf(String command) {
-        if (command.startsWith(GIT_INSTALL)) return "simulations/packages/check-git python";
         String words = command.replaceFirst(" +#.*", "");
         return command.contains("mvn ") ? "time " + words + " 2>&1" : words;
     }
@@ -109,8 +104,7 @@ class GuideCoverageTest {
     @ValueSource(strings = {"README.md", "docs/tutorial.md"})
     void no_command_is_only_mentioned(String page) throws IOException {
         Path file = Checkout.ROOT.resolve(page);
-        // test_readme.py runs pytest.
-        var executed = new ArrayList<>(List.of("pytest --hearsay-strict"));
+        var executed = new ArrayList<String>();
         for (CodeBlock block : CodeBlock.readAll(file))
             block.commands().forEach(command -> executed.add(command.replaceFirst(" +#.*", "")));
 
@@ -142,9 +136,9 @@ class GuideCoverageTest {
                 .allSatisfy(excerpt -> assertThat(sources).containsIgnoringWhitespaces(excerpt));
     }
 
-    /// The starter project has the README's Java, and `test_readme.py` runs the README's Python.
+    /// The starter project has the README's Java.
     static boolean hasOwnTest(String page, CodeBlock block) {
-        return page.equals("README.md") && Set.of("java", "python").contains(block.language());
+        return page.equals("README.md") && block.language().equals("java");
     }
 
     @Test

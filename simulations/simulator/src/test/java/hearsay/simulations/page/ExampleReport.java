@@ -13,7 +13,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
-/// The example report that the README shows, with its screenshot and the checksums of both.
+/// The example report that the README links to, with its screenshot and the checksums of both.
 final class ExampleReport {
 
     private static final String SCENARIO = "failover-time";

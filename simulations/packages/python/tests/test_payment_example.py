@@ -1,4 +1,4 @@
-"""Runs the Python test of the README, from its own text."""
+"""Runs the first example of test-in-python.md, from its own text."""
 
 import re
 import subprocess
@@ -9,10 +9,10 @@ import pytest
 
 
 @pytest.mark.parametrize("server", ["model", "redis-server"])
-def test_the_readme_example_fails_until_it_is_fixed(tmp_path, monkeypatch, server):
+def test_the_example_fails_until_it_is_fixed(tmp_path, monkeypatch, server):
     monkeypatch.setenv("HEARSAY_SERVER", server)
-    readme = Path("README.md").read_text()
-    source, fix = re.search(r"(?s)```python\n(.*?)```\s+It passes with `(.*?)`", readme).groups()
+    guide = Path("test-in-python.md").read_text()
+    source, fix = re.search(r"(?s)```python\n(.*?)```\s+It passes with `(.*?)`", guide).groups()
 
     def run(text):
         (tmp_path / "test_example.py").write_text(text)
