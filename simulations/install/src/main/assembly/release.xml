@@ -30,6 +30,7 @@
         <include>gossip/src/main/java/hearsay/gossip/version/Difference.java</include>
         <include>simulations/clients/src/main/resources/hearsay/simulations/clients/drivers/**</include>
         <include>simulations/clients/src/main/resources/hearsay/simulations/clients/situations/**</include>
+        <include>simulations/example/failover.webp</include>
         <include>simulations/packages/npm/index.d.ts</include>
         <include>simulations/packages/recipes/**</include>
         <include>simulations/serve/src/main/resources/hearsay/simulations/serve/openapi.json</include>
