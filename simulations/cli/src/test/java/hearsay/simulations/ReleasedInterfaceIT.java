@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonToken;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +39,7 @@ class ReleasedInterfaceIT {
                     "naive-stock.conf");
 
     @ParameterizedTest
+    @ComputeOnly
     @ValueSource(strings = {"sentinel-failover.conf", "museum/stolen-slots.conf"})
     @MethodSource("scenariosUnlikeBuiltInOnes")
     void released_scenario_exits_with_expected_code(String name) {
