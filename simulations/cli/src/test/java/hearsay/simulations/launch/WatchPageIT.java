@@ -91,8 +91,9 @@ class WatchPageIT {
 
                     hearsay.require("partition %s", port + 1);
                     browser.awaitText(".node.cut-off .below", "cut off");
-                    for (int node : List.of(port + 4, port, port + 2)) shortenNodeTimeout(node);
+                    shortenNodeTimeout(port + 1);
                     browser.awaitText("#answer .sentences", "0-599 5461-10922");
+                    for (int node : List.of(port + 4, port, port + 2)) shortenNodeTimeout(node);
                     browser.awaitText(".ring .served title", "slots 0-599: " + (port + 4));
                     assertThat(browser.executeScript(SHOW_FAILURE_SCRIPT))
                             .contains("came to know", (port + 1) + " does not answer");
@@ -103,7 +104,6 @@ class WatchPageIT {
                 });
     }
 
-    /// Four seconds leave the time to see the dead master's slots.
     private static void shortenNodeTimeout(int port) {
         try (var node = new Jedis("127.0.0.1", port, 60_000)) {
             node.configSet("cluster-node-timeout", "4000");
@@ -122,6 +122,9 @@ class WatchPageIT {
                         "1",
                         "--down-after",
                         "2s",
+                        // Sentinels that have split their votes wait for twice this time.
+                        "--failover-timeout",
+                        "5s",
                         "--sentinel-port",
                         "" + (port + 5)),
                 (browser, cluster) -> {
