@@ -105,8 +105,11 @@ class FeaturePairsTest {
                                     || scenario.contains("resend = yes"))
                             && violation.text().contains(" and again to ");
             // Replication is asynchronous, and fencing cannot protect a write that a failover
-            // loses.
-            case "kept-promises" -> violation.text().contains("had taken over");
+            // loses. A master without persistence loses it in a restart too.
+            case "kept-promises" ->
+                    violation.text().contains("had taken over")
+                            || (!scenario.contains("appendonly")
+                                    && violation.text().contains("had restarted"));
             default -> false;
         };
     }
