@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonToken;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.scenario.ScenarioFormatter;
 import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,7 +57,7 @@ class ReleasedInterfaceIT {
 
     /// `BuiltInScenariosIT` runs the scenarios that still mean exactly what a built-in one means.
     static Stream<String> scenariosUnlikeBuiltInOnes() throws IOException {
-        Set<List<Object>> builtIn =
+        Set<List<String>> builtIn =
                 Stream.concat(
                                 ScenarioCatalogue.names().stream(),
                                 ScenarioCatalogue.knownBugNames().stream())
@@ -71,17 +72,11 @@ class ReleasedInterfaceIT {
     }
 
     /// Returns all that decides the run of a scenario.
-    private static List<Object> meaningOf(Scenario scenario) {
-        return List.of(
-                scenario.world(),
-                scenario.workloads(),
-                scenario.programs(),
-                scenario.faults(),
-                scenario.invariants(),
-                scenario.duration(),
-                scenario.settleTime(),
-                scenario.seed(),
-                scenario.commandLog());
+    private static List<String> meaningOf(Scenario scenario) {
+        return ScenarioFormatter.contentOf(scenario)
+                .lines()
+                .filter(line -> !line.startsWith("about = "))
+                .toList();
     }
 
     @ParameterizedTest
