@@ -102,6 +102,8 @@
     <!-- Forked JVMs per module. Integration tests mostly wait, so some modules run more than there are cores. -->
     <test.jvms>1</test.jvms>
     <it.jvms>2</it.jvms>
+    <!-- CI's value of it.jvms for the tests that only compute. -->
+    <compute.jvms>1</compute.jvms>
     <!-- Netty needs native access and Unsafe; JDK 21 does not know the second option. Simulated threads need
          java.lang. -->
     <test.jvm.options>-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens java.base/java.lang=ALL-UNNAMED -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.jit.level} -XX:MetaspaceSize=128m</test.jvm.options>

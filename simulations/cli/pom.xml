@@ -16,6 +16,8 @@
 
   <properties>
     <it.jvms>3</it.jvms>
+    <!-- This module waits for all others, so no other module's tests run beside it. -->
+    <compute.jvms>2</compute.jvms>
   </properties>
 
   <dependencies>
