@@ -80,7 +80,7 @@ class RemedyDrawIT {
     private static ToDoubleFunction<SeedResult> harmIn(String advice) {
         if (advice.contains("cuts the lost writes"))
             return run -> MetricId.LOST_WRITES.find(run.metrics()).orElse(0);
-        if (advice.contains("cuts the outage") || advice.contains("avoids the endless outage"))
+        if (advice.contains("cuts the outage") || advice.contains("avoids the outage at the end"))
             return run -> {
                 var outage = run.readings().of(MetricId.OUTAGE);
                 return outage.isNever() ? run.durationNanos() / 1e6 : Math.max(0, outage.low());

@@ -74,7 +74,7 @@ record TextAgreement(Answer answer, Findings findings) {
         require(
                 "endless outage in headline and JSON",
                 isEndless
-                        == (headline.contains("an outage does not end")
+                        == (headline.contains("an outage lasts until the end")
                                 || headline.contains("stays down under its load")));
         require(
                 "sync loop in headline and text",
@@ -102,7 +102,7 @@ record TextAgreement(Answer answer, Findings findings) {
 
     private void checkOutage() {
         boolean isEndless = answer.result().getBoolean("endsInOutage");
-        if (text().contains("does not recover"))
+        if (text().contains("has not recovered"))
             require("text invents an endless outage", isEndless);
         checkTime("outage", "[Tt]he longest outage is (?:at least )?" + TIME + "[,.]", false);
         if (!HEADLINE.matcher(text()).find() && count("outage") >= 500)

@@ -40,14 +40,14 @@ final class AlarmDetector {
         String time = Durations.formatNanos(outage.nanos());
         String shard = "T" + outage.shard().substring(1);
         if (!outage.causes().isEmpty())
-            return "%s does not recover: it still refuses writes after %s%s."
+            return "%s has not recovered: it still refuses writes after %s%s."
                     .formatted(shard, time, outage.describeCause());
         long endNanos = result.shards().endNanos();
         boolean lacksMaster =
                 result.shards().vacancies().stream()
                         .anyMatch(each ->
                                 each.fromNanos() < endNanos && each.untilNanos() >= endNanos);
-        return "%s does not recover for its clients: they still cannot write after %s%s."
+        return "%s has not recovered for its clients: they still cannot write after %s%s."
                 .formatted(shard, time, lacksMaster ? "" : ", although it has a running master");
     }
 

@@ -77,7 +77,8 @@ public record Harm(Kind kind, String clause, double size) {
 
     static List<Harm> ofClients(OptionalDouble lostWrites, boolean endsInOutage) {
         List<Harm> harms = new ArrayList<>();
-        if (endsInOutage) harms.add(Kind.ENDLESS_OUTAGE.of("an outage does not end"));
+        // Only a longer run can tell whether it would end later.
+        if (endsInOutage) harms.add(Kind.ENDLESS_OUTAGE.of("an outage lasts until the end"));
         double lost = lostWrites.orElse(0);
         if (lost > 0)
             harms.add(

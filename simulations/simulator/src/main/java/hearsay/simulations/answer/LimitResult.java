@@ -81,7 +81,7 @@ public record LimitResult(
         return limit
                 + " is required, but "
                 + (Double.isInfinite(shown.value)
-                        ? "the wait never ends."
+                        ? "the wait lasts until the end."
                         : "the result is " + shown.formatted + ".");
     }
 

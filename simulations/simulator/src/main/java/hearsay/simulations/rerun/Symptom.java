@@ -74,7 +74,7 @@ sealed interface Symptom {
         return switch (kind) {
             case LOST_WRITES, UNSAVED_WRITES -> Optional.of(new Amount(MetricId.LOST_WRITES));
             case LOST_DATA_SET -> event.apply("the loss of a shard's data");
-            case ENDLESS_OUTAGE -> event.apply("the endless outage");
+            case ENDLESS_OUTAGE -> event.apply("the outage at the end");
             case UNDONE_COMMAND -> event.apply("the undone command");
             case OUT_OF_MEMORY -> event.apply("the lack of memory");
             case SYNC_LOOP -> event.apply("the sync loop");

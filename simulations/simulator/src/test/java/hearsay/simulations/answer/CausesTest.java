@@ -51,7 +51,7 @@ class CausesTest {
                         answer(
                                 "masters = 1, replicas = 0",
                                 "{ at = 1s, pause = 7000, for = 3s }, { at = 6s, crash = 7000 }"))
-                .contains("does not recover: it still refuses writes after 2.0 s");
+                .contains("has not recovered: it still refuses writes after 2.0 s");
     }
 
     @Test

@@ -32,7 +32,7 @@ class FailureReportingIT {
 
         assertThat(AnswerText.of(result, false).toString())
                 .containsSubsequence(
-                        "an outage does not end", "The shard of slot 0 does not recover")
+                        "an outage lasts until the end", "The shard of slot 0 has not recovered")
                 .contains("7000 restarted without its nodes.conf", "acknowledged writes were lost")
                 .doesNotContain("Nothing that was acknowledged was lost");
         assertThat(result.metrics())

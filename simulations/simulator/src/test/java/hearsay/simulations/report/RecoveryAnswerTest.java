@@ -102,7 +102,7 @@ class RecoveryAnswerTest {
         RunResult run = run(STORM, "world.node-timeout = 15s", "world.replicas=1");
 
         assertThat(advice(run)).contains("What helps: --set workloads.retry.attempts=1");
-        assertThat(answer(run)).doesNotContain("take over", "does not recover");
+        assertThat(answer(run)).doesNotContain("take over", "has not recovered");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static hearsay.simulations.rerun.AdviceFixture.advice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.simulations.report.AnswerText;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
@@ -94,6 +95,19 @@ class SecondRunsTest {
 
         assertThat(advice(run(world + "faults = [{ at = 1s, crash = \"7000, 7003\" }]")))
                 .contains("In a longer run (--set lasts=30s), the outage does not end either.");
+    }
+
+    @Test
+    void outage_that_ends_in_a_longer_run_is_not_called_endless() {
+        var first =
+                run(
+                        "workloads = [{ kind = sets, rate = 20 }], lasts = 10s, world.node-timeout = 1s,"
+                                + " faults = [{ at = 1s, crash = \"7000, 7003\", for = 20s }]");
+
+        assertThat(advice(first)).contains("In a longer run (--set lasts=30s), the outage lasts ");
+        assertThat(AnswerText.of(first, false).toString())
+                .contains("outage lasts until the end")
+                .doesNotContain("does not end", "does not recover");
     }
 
     @Test

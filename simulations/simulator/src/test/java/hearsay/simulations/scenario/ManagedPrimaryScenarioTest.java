@@ -50,11 +50,11 @@ class ManagedPrimaryScenarioTest {
         assertThat(failedInvariants(result)).isEmpty();
         assertThat(metric(MetricId.FAILOVERS, result)).isEqualTo(1);
         assertThat(metric(MetricId.LOST_WRITES, result)).isZero();
-        if (remedy.isEmpty()) assertThat(answer(result)).doesNotContain("does not recover");
+        if (remedy.isEmpty()) assertThat(answer(result)).doesNotContain("has not recovered");
         else
             assertThat(answer(result) + advice(result))
                     .contains(
-                            "does not recover",
+                            "has not recovered",
                             "What helps: --set workloads.connection." + remedy.replace(" ", ""));
         assertThat(saveAndLoad(scenario)).isEqualTo(scenario);
     }
