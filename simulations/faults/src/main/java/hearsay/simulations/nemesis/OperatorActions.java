@@ -345,7 +345,7 @@ final class OperatorActions {
                 testbed.roles().find(to).filter(node -> node.role() == TargetSelector.Role.MASTER);
         steps.validate(
                 master.isPresent(), "target", "expected a master, but " + to + " is a replica");
-        int moved =
+        int missingCount =
                 master.map(node ->
                                 SlotSet.range(spec.first(), spec.last()).minus(node.slots()).size())
                         .orElse(0);
@@ -376,8 +376,8 @@ final class OperatorActions {
             keyByKey.begin();
             migration = keyByKey;
         }
-        if (moved > 0) return migration.toEffect(moved);
-        return notBegun(
+        return migration.toEffect(
+                missingCount,
                 master.isPresent()
                         ? "its target already had those slots"
                         : "its target was a replica");

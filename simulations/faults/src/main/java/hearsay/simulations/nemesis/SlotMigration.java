@@ -125,23 +125,38 @@ abstract class SlotMigration {
         movedCount += slotCount;
     }
 
-    /// Returns an effect that counts the slots that have arrived.
+    /// Returns an effect that counts the slots that have arrived. The owners can change while the
+    /// operator waits, so it may move slots although none was missing at the start.
     ///
     /// @param missingCount how many the destination lacked at the start
-    final Effect toEffect(int missingCount) {
+    /// @param whyNoneMissing explains a count of 0
+    final Effect toEffect(int missingCount, String whyNoneMissing) {
+        int total = missingCount > 0 ? missingCount : spec.last() - spec.first() + 1;
         return Effect.done(
-                        () -> Math.min(movedCount, missingCount),
-                        () -> "no slot was moved" + describeLastError())
+                        // A slot also arrives if the reply to its last command is an error.
+                        () ->
+                                Math.max(
+                                        isCompleted() ? missingCount : 0,
+                                        Math.min(movedCount, total)),
+                        () ->
+                                missingCount == 0
+                                        ? whyNoneMissing
+                                        : "no slot was moved" + describeLastError())
                 .asOperation(() ->
-                        result.orElseGet(() ->
-                                new OperationState(
-                                        OperationState.Status.UNFINISHED,
-                                        "%s of %s slots had moved%s"
-                                                .formatted(
-                                                        movedCount,
-                                                        missingCount,
-                                                        describeLastError()),
-                                        lastError.contains(OOM_REPLY))));
+                        missingCount == 0 && movedCount == 0
+                                ? OperationState.stopped(whyNoneMissing)
+                                : result.orElseGet(() -> unfinished(total)));
+    }
+
+    private boolean isCompleted() {
+        return result.filter(OperationState.COMPLETED::equals).isPresent();
+    }
+
+    private OperationState unfinished(int total) {
+        return new OperationState(
+                OperationState.Status.UNFINISHED,
+                "%s of %s slots had moved%s".formatted(movedCount, total, describeLastError()),
+                lastError.contains(OOM_REPLY));
     }
 
     private String describeLastError() {
@@ -150,12 +165,8 @@ abstract class SlotMigration {
 
     final void finish(int master) {
         result = Optional.of(OperationState.COMPLETED);
-        movedCount = spec.last() - spec.first() + 1;
         testbed.log(
-                FaultEvent.of(
-                                destination,
-                                logType,
-                                "slots " + spec.slots() + " have been moved here")
+                FaultEvent.of(master, logType, "slots " + spec.slots() + " have been moved here")
                         .with(new Fact.SlotsMoved(spec.first(), spec.last())));
         session.close();
         steps.await(live -> {

@@ -56,6 +56,27 @@ class VerdictTest {
         assertThat(Answer.of(run).headline().label()).isEqualTo("INCONCLUSIVE");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{ at = 1s, reshard = 7004, slots = 0 }",
+                "{ at = 1s, reshard = 7001, slots = 20 }, { at = 1s, reshard = 7000, slots = 0-20 }"
+            })
+    void effect_of_a_reshard_is_not_guessed_from_the_owners_at_its_start(String faults) {
+        RunResult run = run(LISTS + "lasts = 3s, faults = [" + faults + "]");
+
+        assertThat(Verdict.of(run).exitCode()).isZero();
+        assertThat(Answer.of(run).warnings()).noneMatch(text -> text.contains("had no effect"));
+    }
+
+    @Test
+    void slots_for_a_replica_are_taken_over_by_its_master() {
+        RunResult run =
+                run(LISTS + "lasts = 2s, faults = [{ at = 1s, reshard = 7004, slots = 0 }]");
+
+        assertThat(Answer.of(run).headline().reason()).contains("7001 took over slot 0");
+    }
+
     @Test
     void expected_refusal_passes_and_is_named_first() {
         RunResult run =
