@@ -61,6 +61,10 @@ record SimulatedIncident(
                 || (cause == Cause.CRASH && hasCrash)
                 // A sync loop consists of failed syncs, and a log that is cut short shows only one.
                 || (cause == Cause.FAILED_SYNC && recipe().cause() == Cause.SYNC_LOOP)
+                // A power cut can leave half of a command at the end of the AOF.
+                || (cause == Cause.DATA_DELETED
+                        && recipe().faults().contains("power-cut")
+                        && hasLogged("Truncating the AOF"))
                 || (cause == Cause.CLUSTER_DOWN && hasLogged("Cluster state changed: fail"))
                 || (cause == Cause.NO_ELIGIBLE_REPLICA
                         && hasLogged("-failover-abort-no-good-slave"));
@@ -103,7 +107,9 @@ record SimulatedIncident(
                 result.eventLog().entries().stream()
                         .anyMatch(entry ->
                                 entry.is(WorldEvent.FATAL_ERROR)
-                                        && entry.text().startsWith("the process crashed")));
+                                        && entry.text()
+                                                .matches(
+                                                        "(?s)the process (crashed|gave up: .*unable to write command).*")));
     }
 
     private static String scenario(
