@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -33,10 +32,12 @@ class ShardHistoryOnRealServersIT {
     private static final Pattern LINE = Pattern.compile("\\d+:[MS] \\d+ \\w+ \\d+ (\\S+) . (.*)");
     private static final Pattern FOLLOWS =
             Pattern.compile("(?:Connecting|Reconnecting) to (?:MASTER|PRIMARY) .*:(\\d+).*");
+    private static final Pattern ELECTION =
+            Pattern.compile("Starting a failover election for epoch (\\d+).*");
     private static final Pattern PROMOTED =
             Pattern.compile("Failover election won.*|(?:MASTER|PRIMARY) MODE enabled.*");
 
-    private record Promotion(long millis, String master, String successor) {}
+    private record Promotion(long millis, long epoch, String master, String successor) {}
 
     static LongStream fewSeeds() {
         return LongStream.rangeClosed(1, 8);
@@ -102,14 +103,21 @@ class ShardHistoryOnRealServersIT {
             assertThat(Math.round(failover.shard() * masters / 16384.0))
                     .as(text)
                     .isEqualTo((Integer.parseInt(failover.master()) - 7000) % masters);
-            // A new master is sometimes replaced without a new fault. Such a failover has no start.
+            // A master is sometimes replaced without a fault of its own. Such a failover has no
+            // start, or
+            // that of a partition in which another node came to suspect it.
             var failedMillis =
                     failover.failedNanos().stream()
                             .mapToObj(nanos -> (int) (nanos / 1_000_000 - startMillis))
                             .findFirst();
-            assertThat(failedMillis)
-                    .as(text + failover)
-                    .isEqualTo(Optional.ofNullable(faultMillis.remove(failover.master())));
+            Integer ownFaultMillis = faultMillis.remove(failover.master());
+            if (ownFaultMillis != null)
+                assertThat(failedMillis).as(text + failover).contains(ownFaultMillis);
+            else
+                failedMillis.ifPresent(millis ->
+                        assertThat(text)
+                                .as("%s", failover)
+                                .contains("at = %sms, isolate".formatted(millis)));
         }
     }
 
@@ -150,15 +158,22 @@ class ShardHistoryOnRealServersIT {
     }
 
     /// A replica that missed the promotion of its sibling replaces that sibling, although its log
-    /// names the old master.
+    /// names the old master. Within one millisecond, the epochs give the order.
     private static List<Promotion> inSuccession(List<Promotion> logged, int masters) {
         Map<Integer, String> lastByShard = new TreeMap<>();
         List<Promotion> promotions = new ArrayList<>();
         for (var each :
-                logged.stream().sorted(Comparator.comparingLong(Promotion::millis)).toList()) {
+                logged.stream()
+                        .sorted(
+                                Comparator.comparingLong(Promotion::millis)
+                                        .thenComparingLong(Promotion::epoch))
+                        .toList()) {
             String last =
                     lastByShard.put(Integer.parseInt(each.successor) % masters, each.successor);
-            promotions.add(last == null ? each : new Promotion(each.millis, last, each.successor));
+            promotions.add(
+                    last == null
+                            ? each
+                            : new Promotion(each.millis, each.epoch, last, each.successor));
         }
         return promotions;
     }
@@ -169,14 +184,18 @@ class ShardHistoryOnRealServersIT {
                 .serverLogs()
                 .forEach((node, log) -> {
                     String master = "";
+                    long epoch = 0;
                     for (var line : LINE.matcher(log).results().toList()) {
                         var follows = FOLLOWS.matcher(line.group(2));
                         if (follows.matches()) master = follows.group(1);
+                        var election = ELECTION.matcher(line.group(2));
+                        if (election.matches()) epoch = Long.parseLong(election.group(1));
                         if (PROMOTED.matcher(line.group(2)).matches())
                             promotions.add(
                                     new Promotion(
                                             LocalTime.parse(line.group(1)).toNanoOfDay()
                                                     / 1_000_000,
+                                            epoch,
                                             master,
                                             node));
                     }
