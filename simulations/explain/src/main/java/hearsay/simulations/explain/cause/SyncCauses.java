@@ -20,11 +20,14 @@ import static hearsay.simulations.explain.read.Signal.REPLICA_BUFFER_EXCEEDED;
 import static hearsay.simulations.explain.read.Signal.REPLICA_TIMED_OUT;
 import static hearsay.simulations.explain.read.Signal.SNAPSHOT_FOR_SYNC;
 import static hearsay.simulations.explain.read.Signal.STARTED;
+import static hearsay.simulations.explain.read.Signal.SYNC_ASKED;
 import static hearsay.simulations.explain.read.Signal.SYNC_DONE;
 import static hearsay.simulations.explain.read.Signal.SYNC_REQUESTED;
 import static hearsay.simulations.explain.read.Signal.TRANSFER_TIMED_OUT;
 import static hearsay.simulations.explain.read.Signal.UNKNOWN_HISTORY;
 import static hearsay.simulations.explain.read.Signal.UNKNOWN_RDB_VERSION;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
 
 import hearsay.simulations.explain.align.Node;
 import hearsay.simulations.explain.align.Timeline;
@@ -33,6 +36,7 @@ import hearsay.simulations.explain.read.NodeLog;
 import hearsay.simulations.explain.read.Signal;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -209,7 +213,12 @@ final class SyncCauses {
                                         .findAny()
                                         .isEmpty())
                         .filter(miss -> !isAfterRestart(miss));
-        for (List<Event> episode : Episodes.of(misses)) {
+        var byReplica =
+                misses.collect(groupingBy(timeline::subjectOf, LinkedHashMap::new, toList()));
+        for (List<Event> episode :
+                byReplica.values().stream()
+                        .flatMap(own -> Episodes.of(own.stream()).stream())
+                        .toList()) {
             Event first = episode.getFirst();
             boolean wasFreed =
                     timeline.lastIn(log, first.millis(), BACKLOG_FREED, NEW_HISTORY)
@@ -231,17 +240,22 @@ final class SyncCauses {
         }
     }
 
-    /// A master that has just loaded its data has an empty backlog, whatever its size.
+    /// A master that has just loaded its data has an empty backlog, whatever its size. That affects
+    /// each replica until its own first full sync.
     private boolean isAfterRestart(Event miss) {
         return miss.process()
                 .first(DATA_LOADED)
                 .filter(loaded -> miss.millis() - loaded.millis() < SYNC_DELAY_MILLIS)
                 .filter(loaded ->
-                        timeline.in(
-                                        miss.log(),
-                                        loaded.millis(),
-                                        miss.millis() - 1,
-                                        SNAPSHOT_FOR_SYNC)
+                        timeline.in(miss.log(), loaded.millis(), miss.millis(), SYNC_ASKED)
+                                .filter(asked ->
+                                        timeline.subjectOf(asked).equals(timeline.subjectOf(miss)))
+                                .flatMap(asked ->
+                                        timeline.in(
+                                                miss.log(),
+                                                asked.millis(),
+                                                miss.millis() - 1,
+                                                SNAPSHOT_FOR_SYNC))
                                 .findAny()
                                 .isEmpty())
                 .isPresent();
