@@ -142,7 +142,12 @@ class ExplanationTest {
                 1:M 20 Nov 2026 12:00:00.000 # Redis is now ready to exit, bye bye...
                 """;
 
-        assertThat(textOf(explain(shutdown, REPLICA))).contains("No write was lost");
+        String withoutReturn = SENTINEL.substring(0, SENTINEL.lastIndexOf("1:X"));
+
+        assertThat(textOf(explain(shutdown, REPLICA, withoutReturn))).contains("No write was lost");
+        assertThat(textOf(explain(shutdown, REPLICA)))
+                .contains("lost if it returned as a master")
+                .doesNotContain("No write was lost");
         assertThat(
                         textOf(
                                 explain(

@@ -180,11 +180,64 @@ class ProcessesAndContradictionsTest {
     }
 
     @Test
+    void handover_after_a_full_sync_from_an_empty_master_is_not_called_lossless() {
+        String replica =
+                at("1:S", 0, "Connection with master lost.", CONNECTING)
+                        + at(
+                                "1:S",
+                                1,
+                                "Trying a partial resynchronization (request %s:2029)."
+                                        .formatted("a".repeat(40)),
+                                "Full resync from master: %s:0".formatted("b".repeat(40)),
+                                "MASTER <-> REPLICA sync: Finished with success")
+                        + at(
+                                "1:S",
+                                2,
+                                "Manual failover user request accepted.",
+                                "All master replication stream processed, manual failover can start.",
+                                "Failover election won: I'm the new master.")
+                        + at(
+                                "1:M",
+                                2,
+                                "Partial resynchronization request from 10.0.0.1:6379 accepted. Sending 0 bytes of backlog starting from offset 1.");
+        assertThat(textOf(explain("", replica)))
+                .contains("took over", "is probably lost")
+                .doesNotContain("No write was lost");
+    }
+
+    @Test
+    void full_syncs_of_two_replicas_are_not_counted_for_the_first() {
+        String miss =
+                "Unable to partial resync with replica 10.0.0.%s:6379 for lack of backlog (Replica request was: 374).";
+        assertThat(textOf(explain(at("1:M", 0, miss.formatted(2), miss.formatted(3)))))
+                .contains(
+                        "10.0.0.2:6379 needed a full sync at",
+                        "10.0.0.3:6379 needed a full sync at");
+    }
+
+    @Test
+    void sync_of_another_replica_does_not_fill_the_backlog_of_a_restarted_master() {
+        String master =
+                at("1:M", 0, "DB loaded from disk: 0.000 seconds")
+                        + at(
+                                "1:M",
+                                5,
+                                "Replica 10.0.0.2:6379 asks for synchronization",
+                                "Starting BGSAVE for SYNC with target: disk")
+                        + at(
+                                "1:M",
+                                30,
+                                "Replica 10.0.0.3:6379 asks for synchronization",
+                                "Unable to partial resync with replica 10.0.0.3:6379 for lack of backlog (Replica request was: 374).");
+        assertThat(causesOf(explain(master))).doesNotContain(Cause.BACKLOG_TOO_SMALL);
+    }
+
+    @Test
     void late_divergence_contradicts_that_no_write_was_lost() {
         String master = at("1:M", 0, "1 of 1 replicas are in sync when shutting down.", EXIT);
         String replica =
                 losesMaster(0)
-                        + at("1:M", 5, "MASTER MODE enabled")
+                        + at("1:S", 5, "Failover election won: I'm the new master.")
                         + at(
                                 "1:M",
                                 900,

@@ -33,7 +33,7 @@ final class FailoverNarrator {
         this.failure = failure;
     }
 
-    /// @param hasReturnedEmpty whether the master has lost its data and kept its role
+    /// @param hasReturnedEmpty whether the master has lost its data, and no successor still had it
     static Failover narrate(
             Failure failure,
             Finding cause,

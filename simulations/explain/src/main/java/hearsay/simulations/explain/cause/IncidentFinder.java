@@ -69,14 +69,8 @@ public final class IncidentFinder {
                     .map(crossCheck::check)
                     .ifPresent(findings::add);
             boolean hasReturnedEmpty =
-                    failure.promotion == null
-                            && emptyMasters.stream()
-                                    .anyMatch(empty ->
-                                            empty.node().equals(failure.node)
-                                                    && Math.abs(
-                                                                    empty.fromMillis()
-                                                                            - failure.endMillis())
-                                                            < MAX_GAP_MILLIS);
+                    emptyMasters.stream()
+                            .anyMatch(empty -> hasEmptiedShard(empty, failure, timeline));
             failovers.put(
                     finding,
                     FailoverNarrator.narrate(
@@ -185,5 +179,19 @@ public final class IncidentFinder {
                 || finding.cause() == Cause.DATA_DELETED) return PRECEDENCE.size() + 1;
         int index = PRECEDENCE.indexOf(finding.cause());
         return index >= 0 ? index : PRECEDENCE.size();
+    }
+
+    /// Returns whether the master that the shard has after a failure is the one that returned
+    /// empty, or has copied it.
+    private static boolean hasEmptiedShard(Finding empty, Failure failure, Timeline timeline) {
+        if (!empty.node().equals(failure.node)
+                || Math.abs(empty.fromMillis() - failure.endMillis()) >= MAX_GAP_MILLIS)
+            return false;
+        Promotion promotion = failure.promotion;
+        return promotion == null
+                || empty.statement().evidence().stream()
+                        .anyMatch(line ->
+                                timeline.writerOf(line).equals(promotion.winner())
+                                        && line.millis() <= promotion.event().millis());
     }
 }

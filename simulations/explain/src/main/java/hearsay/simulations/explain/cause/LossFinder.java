@@ -166,11 +166,8 @@ final class LossFinder {
                                                                         .equals(failure.node))
                                                         .findFirst()))
                         .filter(event -> event.millis() <= millis + PAUSE_MILLIS);
-        if (synced.isEmpty()
-                || steppedDown.isEmpty()
-                || failure.first(Signal.STARTED)
-                        .filter(start -> start.millis() < millis)
-                        .isPresent()) return Optional.empty();
+        if (synced.isEmpty() || steppedDown.isEmpty() || hasRestartedBefore(promotion))
+            return Optional.empty();
         return Optional.of(
                 new Loss(
                         WriteLoss.NONE,
@@ -194,21 +191,39 @@ final class LossFinder {
                 failure.recovery != null
                         && states.from(failure.node, exit.millis())
                                 .noneMatch(state -> state.role() == NodeState.Role.REPLICA);
-        if (!wasConnected
-                || hasUnseenReturn
-                || failure.signs(Signal.STARTED)
-                        .anyMatch(start -> start.millis() < promotion.event().millis()))
+        if (!wasConnected || hasUnseenReturn || hasRestartedBefore(promotion))
             return Optional.empty();
         return timeline.lastIn(exit.log(), exit.millis(), Signal.SHUTDOWN_SYNC)
                 .filter(event ->
                         event.process().equals(exit.process())
                                 && event.value(0).equals(event.value(1)))
                 .map(inSync ->
-                        new Loss(
-                                WriteLoss.NONE,
-                                Statement.shown(
-                                        "No write was lost in this shutdown: its replicas were in sync when it ended.",
-                                        inSync)));
+                        wouldShowReturn(promotion, exit)
+                                ? new Loss(
+                                        WriteLoss.NONE,
+                                        Statement.shown(
+                                                "No write was lost in this shutdown: its replicas were in sync when it ended.",
+                                                inSync))
+                                : possible(
+                                        "Its replicas were in sync when it ended, but writes are lost if it returned as a master. Its later log or a Sentinel's would tell.",
+                                        inSync));
+    }
+
+    private boolean hasRestartedBefore(Promotion promotion) {
+        return failure.signs(Signal.STARTED)
+                .anyMatch(start -> start.millis() < promotion.event().millis());
+    }
+
+    /// Returns whether the logs would show that the old master returned as a master. The replicas
+    /// of a cluster log its return, but others may not notice it between their attempts to connect.
+    private boolean wouldShowReturn(Promotion promotion, Event exit) {
+        return promotion.event().is(Signal.ELECTION_WON, Signal.TAKEOVER)
+                || states.from(failure.node, exit.millis())
+                        .anyMatch(state -> state.role() == NodeState.Role.REPLICA)
+                || failure.signs(Signal.MASTER_DOWN)
+                        .anyMatch(down ->
+                                down.log().events().getLast().lastMillis()
+                                        >= promotion.event().millis());
     }
 
     private Loss withoutFailover() {
