@@ -58,9 +58,11 @@ public enum Library {
         };
     }
 
-    /// Returns whether a command is still sent, resent and redirected after it has timed out.
-    boolean sendsExpiredCommands() {
-        return this == IOREDIS;
+    /// Returns whether a command is still sent, resent and redirected after it has timed out. When
+    /// a blocking call of Lettuce times out, it cancels its command, but not the wrapper that the
+    /// cluster client has queued for it.
+    boolean sendsExpiredCommands(boolean isCluster) {
+        return this == IOREDIS || (this == LETTUCE && isCluster);
     }
 
     /// Returns the delay before a shared connection's attempt to reconnect, counted from 1.

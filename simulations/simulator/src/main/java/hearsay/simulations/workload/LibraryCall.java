@@ -100,7 +100,8 @@ final class LibraryCall implements Answer {
 
     /// Returns whether the library would still send this call.
     boolean isWanted() {
-        return !context.isClosed() && (!isReported || context.library().sendsExpiredCommands());
+        return !context.isClosed()
+                && (!isReported || context.library().sendsExpiredCommands(masters.isCluster()));
     }
 
     boolean canResendAfter(ConnectionFailure failure) {

@@ -175,14 +175,17 @@ class LibraryScenarioTest {
         }
     }
 
+    /// `SimulatedLateWritesIT` shows the same for the real Lettuce.
     @ParameterizedTest
-    @CsvSource({"lettuce, false", "ioredis, true"})
-    void only_ioredis_sends_commands_that_have_timed_out(String library, boolean sendsAll) {
+    @CsvSource({"lettuce, false, false", "lettuce, true, true", "ioredis, false, true"})
+    void some_libraries_send_commands_that_have_timed_out(
+            String library, boolean isCluster, boolean sendsAll) {
         var result =
                 run(
-                        SINGLE
+                        (isCluster ? "world { masters = 1, replicas = 0 }\n" : SINGLE)
                                 + writer("keys = 1, connection.library = " + library)
-                                + "faults = [{ at = 0s, crash = 7000, for = 2s }]");
+                                        .replace("6s", "12s")
+                                + "faults = [{ at = 0s, crash = 7000, for = 5s }]");
 
         var all = new RedisReply.Number((long) metric(MetricId.OPERATIONS, result));
         assertThat(result.history().reply(result.history().size() - 1).equals(all))

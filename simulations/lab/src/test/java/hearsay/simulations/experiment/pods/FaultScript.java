@@ -67,6 +67,8 @@ record FaultScript(AdviceSetting setting, AdvisedDeployment deployment, SteadyCl
         int port = Integer.parseInt(deployment.server(2).info("tcp_port"));
         ProcessHandle first = processOf(0);
         ProcessHandle successor = processOf(3);
+        LettuceLoad.prepare(deployment.server(0));
+        LettuceLoad.prepare(deployment.server(3));
         try (var application = new LettuceLoad(port, shardRate, attempts)) {
             if (!awaitRecovery(application))
                 throw new AssertionError("The servers fail without a fault");
@@ -79,9 +81,9 @@ record FaultScript(AdviceSetting setting, AdvisedDeployment deployment, SteadyCl
 
             deployment.server(0).close();
             if (!awaitRecovery(application)) return false;
-            deployment.startNode(0, setting.version());
+            deployment.startNode(0, setting.version()).awaitLoaded();
+            LettuceLoad.prepare(deployment.server(0));
             if (!await(this::isInSync)) return false;
-
             Signal.STOP.to(successor);
             return awaitRecovery(application);
         }

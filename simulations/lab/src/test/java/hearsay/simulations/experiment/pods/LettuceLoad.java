@@ -1,39 +1,30 @@
 package hearsay.simulations.experiment.pods;
 
-import io.lettuce.core.LettuceFutures;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.RedisURI;
+import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
-import io.lettuce.core.cluster.SlotHash;
-import io.lettuce.core.cluster.api.async.RedisAdvancedClusterAsyncCommands;
-import io.lettuce.core.codec.StringCodec;
-import io.lettuce.core.output.StatusOutput;
-import io.lettuce.core.protocol.CommandArgs;
-import io.lettuce.core.protocol.CommandType;
+import io.lettuce.core.cluster.api.sync.RedisAdvancedClusterCommands;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /// Loads the first shard of a cluster through Lettuce, with the timeout and the backoff that the
-/// retry study prints. Each write is followed by a DEBUG SLEEP, which limits the server's capacity
-/// without using a processor.
+/// retry study prints. Each write is a script with a DEBUG SLEEP, which limits the server's
+/// capacity without using a processor. Unlike a bare DEBUG SLEEP, it is redirected by a replica.
 final class LettuceLoad implements AutoCloseable {
 
     static final int CAPACITY = 200;
 
-    /// The seconds to sleep are also the key, so that Lettuce sends both commands to the first
-    /// shard.
-    private static final String KEY =
-            Stream.iterate("" + 1.0 / CAPACITY, text -> text + "0")
-                    .filter(text -> SlotHash.getSlot(text) < SlotHash.SLOT_COUNT / 3)
-                    .findFirst()
-                    .orElseThrow();
+    private static final String[] KEYS = {AdvisedDeployment.TAG + "load"};
+    private static final String SLOW_WRITE =
+            "redis.call('DEBUG', 'SLEEP', %s) return redis.call('SET', KEYS[1], 'value')"
+                    .formatted(1.0 / CAPACITY);
 
     private static final int CONNECTIONS = 3;
     private static final long TIMEOUT_MILLIS = 500;
@@ -56,7 +47,7 @@ final class LettuceLoad implements AutoCloseable {
                 ClusterTopologyRefreshOptions.builder().enablePeriodicRefresh(REFRESH).build();
         client.setOptions(ClusterClientOptions.builder().topologyRefreshOptions(refresh).build());
         for (int i = 0; i < CONNECTIONS; i++) {
-            var redis = client.connect().async();
+            var redis = client.connect().sync();
             var unused =
                     arrivals.scheduleAtFixedRate(
                             () -> requests.execute(() -> request(redis, attempts)),
@@ -66,11 +57,16 @@ final class LettuceLoad implements AutoCloseable {
         }
     }
 
+    /// Lets the scripts of a server sleep until it restarts.
+    static void prepare(ServerProcess server) {
+        server.call("DEBUG", "SET-DISABLE-DENY-SCRIPTS", "1");
+    }
+
     boolean isHealthy() {
         return System.nanoTime() - lastFailureNanos > HEALTHY_TIME.toNanos();
     }
 
-    private void request(RedisAdvancedClusterAsyncCommands<String, String> redis, int attempts) {
+    private void request(RedisAdvancedClusterCommands<String, String> redis, int attempts) {
         try {
             for (int i = 0; i < attempts && !attempt(redis); i++) {
                 long backoff = BACKOFF_MILLIS << i;
@@ -81,16 +77,9 @@ final class LettuceLoad implements AutoCloseable {
         }
     }
 
-    private boolean attempt(RedisAdvancedClusterAsyncCommands<String, String> redis) {
+    private boolean attempt(RedisAdvancedClusterCommands<String, String> redis) {
         try {
-            var write = redis.set(KEY, "value");
-            var sleep =
-                    redis.dispatch(
-                            CommandType.DEBUG,
-                            new StatusOutput<>(StringCodec.UTF8),
-                            new CommandArgs<>(StringCodec.UTF8).add("SLEEP").addKey(KEY));
-            LettuceFutures.awaitOrCancel(sleep, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
-            LettuceFutures.awaitOrCancel(write, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+            redis.eval(SLOW_WRITE, ScriptOutputType.STATUS, KEYS);
             return true;
         } catch (RedisException failed) {
             lastFailureNanos = System.nanoTime();
