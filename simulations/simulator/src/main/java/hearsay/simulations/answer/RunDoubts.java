@@ -38,7 +38,7 @@ final class RunDoubts {
         if (run.load().filter(load -> hasNarrowMargin(load.summary())).isPresent())
             doubts.add(
                     Kind.NARROW_MARGIN.of(
-                            "The service would stay down with %s %% less capacity. Choose a setting with more margin."
+                            "The service is not shown to recover with %s %% less capacity. Choose a setting with more margin."
                                     .formatted(Margin.NARROW_PERCENT)));
         String scale = Integer.toString(run.scale());
         if (run.scale() > 1) doubts.add(Kind.SCALED_LOAD.about(scale, describeScale(scale)));

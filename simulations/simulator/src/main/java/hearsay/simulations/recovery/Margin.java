@@ -12,7 +12,8 @@ public record Margin(int percent, int failingPercent) {
     /// The smallest loss that is tried. No measurement of a capacity is more exact.
     public static final int NARROW_PERCENT = 10;
 
+    /// Returns whether no run with less capacity has recovered.
     public boolean isNarrow() {
-        return failingPercent <= NARROW_PERCENT;
+        return percent < NARROW_PERCENT;
     }
 }

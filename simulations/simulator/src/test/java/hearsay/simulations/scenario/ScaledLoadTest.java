@@ -151,6 +151,19 @@ class ScaledLoadTest {
     }
 
     @Test
+    void margin_that_no_rerun_shows_is_narrow() {
+        var undecided = new Recovery(0, Recovery.State.CANNOT_TELL, 0, "the load ends too early");
+        var reruns =
+                new LoadReruns(
+                        ScaledScenario.of(parse(LARGE)),
+                        trial(true),
+                        other -> new LoadReruns.Trial(undecided, 0, false));
+
+        assertThat(reruns.addOtherCapacities(recovered()).margin().orElseThrow().isNarrow())
+                .isTrue();
+    }
+
+    @Test
     void setting_the_scale_keeps_a_capacity_that_is_a_number() {
         var settings = new TreeMap<>(Map.of("world.capacity.scale", "2"));
 
