@@ -592,6 +592,7 @@ public final class ScenarioRun {
 
     private void runPhases() {
         begin();
+        long endNanos = world.nanos() + scenario.duration().toNanos();
         boolean hasEndedEarly = false;
         if (steps == null) {
             hasEndedEarly = runFaults();
@@ -622,8 +623,9 @@ public final class ScenarioRun {
         if (hasClients()) readBack();
         if (workerGroup != null) workerGroup.stop();
         if (lockKeyRecorder != null) lockKeyRecorder.finish();
+        if (hasEndedEarly) awaitMemoryPeak(endNanos);
         // The final checks would take a node that stalls for a fork for one that is down.
-        runUntil(world, () -> world.hosts().stream().noneMatch(Host::isPaused));
+        runUntil(world, () -> !isAnyPaused());
         runUntil(world, this::collectFinalStatuses);
     }
 
@@ -656,6 +658,18 @@ public final class ScenarioRun {
             world.runFor(SETTLE_POLL_NANOS);
         }
         return true;
+    }
+
+    /// A save can begin at any time, so a run that ends early could miss a peak that `lasts` leaves
+    /// time for.
+    private void awaitMemoryPeak(long deadlineNanos) {
+        while (world.nanos() < deadlineNanos
+                && (isAnyPaused() || !world.memoryReport().rising().isEmpty()))
+            world.runFor(SETTLE_POLL_NANOS);
+    }
+
+    private boolean isAnyPaused() {
+        return world.hosts().stream().anyMatch(Host::isPaused);
     }
 
     /// Keeps the clients running after the last step until they are served. Otherwise an outage

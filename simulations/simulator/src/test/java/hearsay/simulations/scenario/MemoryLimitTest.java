@@ -204,6 +204,19 @@ class MemoryLimitTest {
         assertThat(Verdict.of(result).outcome()).isEqualTo(Outcome.UNDECIDED);
     }
 
+    @Test
+    void an_early_end_waits_for_a_save_that_begins_after_it() {
+        var result =
+                run(
+                        "world { memory = 4gb, age = young, redis-conf.save = \"2 1\" }",
+                        "lasts = 1m, settles = 1s, ends-when-healthy = 1s",
+                        "workloads = [{ kind = counters, clients = 1, rate = 5 }]",
+                        "faults = [{ at = 1s, pause = 7001, for = 100ms }]");
+
+        assertThat(result.memory().rising()).isEmpty();
+        assertThat(Verdict.of(result).outcome()).isEqualTo(Outcome.PASSED);
+    }
+
     @ParameterizedTest
     @CsvSource({"20gb, 1ms", "20gb, 60ms", "20gb, 150ms", "20gb, 400ms", "1gb, 500ms"})
     void a_run_that_ends_just_after_its_first_fork_does_not_pass(String fork, String wait) {
