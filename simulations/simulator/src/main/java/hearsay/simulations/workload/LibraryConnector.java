@@ -57,15 +57,18 @@ record LibraryConnector(
     /// @param expectsMaster whether Sentinels have named the node
     void open(
             Endpoint node,
+            boolean isCluster,
             boolean expectsMaster,
             Consumer<Connection> onOpened,
             Consumer<ConnectionFailure> onFailed) {
         var timeouts =
                 switch (library) {
-                    case LETTUCE ->
+                    case LETTUCE, IOREDIS ->
                             settings.withTimeouts(
-                                    SHARED_CONNECT_MILLIS, settings.commandTimeoutMillis());
-                    case IOREDIS -> settings.withTimeouts(SHARED_CONNECT_MILLIS, NO_TIMEOUT_MILLIS);
+                                    SHARED_CONNECT_MILLIS,
+                                    library.sendsExpiredCommands(isCluster)
+                                            ? NO_TIMEOUT_MILLIS
+                                            : settings.commandTimeoutMillis());
                     case JEDIS, REDIS_PY, REDIS_PY_8 -> withOneTimeout(settings);
                 };
         whenDone(

@@ -122,7 +122,9 @@ final class MasterLookup {
     void open(Endpoint node, Consumer<Connection> onOpened, Consumer<ConnectionFailure> onFailed) {
         resolve(
                 node,
-                address -> context.connector().open(address, hasSentinels(), onOpened, onFailed),
+                address ->
+                        context.connector()
+                                .open(address, isCluster(), hasSentinels(), onOpened, onFailed),
                 onFailed);
     }
 

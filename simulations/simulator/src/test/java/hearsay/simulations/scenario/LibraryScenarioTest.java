@@ -195,6 +195,19 @@ class LibraryScenarioTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"lettuce", "ioredis"})
+    void a_command_that_has_timed_out_is_not_sent_again_on_an_open_connection(String library) {
+        var result =
+                run(
+                        "world { masters = 1, replicas = 0 }\n"
+                                + writer("keys = 1, connection.library = " + library)
+                                        .replace("6s", "12s")
+                                + "faults = [{ at = 1s, pause = 7000, for = 8s }]");
+
+        assertThat(answer(result)).doesNotContain("may be applied twice");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lettuce", "ioredis"})
     void redis_is_not_blamed_for_commands_that_a_reconnect_resends(String library) {
         var result =
                 run(
