@@ -25,6 +25,15 @@ import redis.clients.jedis.Jedis;
 @DisplayName("The web page of a running cluster")
 class WatchPageIT {
 
+    /// A live page shows the steps of a command for four seconds, which a busy machine can miss.
+    private static final String RECORD_STEPS_SCRIPT =
+            """
+            new MutationObserver(() => {
+              const labels = [...document.querySelectorAll(".label.step")];
+              if (labels.length > 0) window.steps = labels.map(each => each.textContent).join("; ");
+            }).observe(document.body, { childList: true, subtree: true });
+            """;
+
     private static final int FIRST_PORT = FreePorts.reserveRangeWithBuses(70);
     private static final int HEARSAY_PORT = FIRST_PORT + 30;
 
@@ -148,9 +157,11 @@ class WatchPageIT {
         browser.awaitText(".orders li", "after moving 1 key");
         browser.awaitText(".open-slots", "Slot 12714 is half moved from " + source);
         browser.awaitText(".label.open-slot", "slot 12714: importing from " + source);
+        browser.executeScript(RECORD_STEPS_SCRIPT);
         assertThat(runCommand(browser, "GET greeting", "<i>hello</i>"))
                 .contains("slot 12714", "ASK 12714", target + ", after ASKING");
-        assertThat(browser.texts(".label.step")).containsExactly("1. ASK", "2. ASKING, then reply");
+        assertThat(browser.executeScript("return window.steps"))
+                .isEqualTo("1. ASK; 2. ASKING, then reply");
         browser.saveScreenshot(Path.of("target", "watch-ask.png"));
         browser.clickText("Finish the migration");
         browser.awaitText("#cluster .will", "The remaining keys move");
@@ -158,7 +169,7 @@ class WatchPageIT {
         browser.awaitText(".orders li", "Moved 1 slot");
         assertThat(runCommand(browser, "127.0.0.1:7000> get greeting", "<i>hello</i>"))
                 .contains("MOVED 12714");
-        assertThat(browser.texts(".label.step")).containsExactly("1. MOVED", "2. reply");
+        assertThat(browser.executeScript("return window.steps")).isEqualTo("1. MOVED; 2. reply");
         browser.saveScreenshot(Path.of("target", "watch-moved.png"));
     }
 
