@@ -27,11 +27,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(900)
 class EveryCheckFailsIT {
 
+    /// The crash ends by itself, because a run would otherwise wait for a failover.
     private static final String ONE_LIST =
             """
             world { masters = 1, replicas = 0, redis-conf { %s } }
             workloads = [{ kind = lists, clients = 1, keys = 1, rate = 20 }]
-            faults = [{ at = ${crash}, crash = 7000 }], lasts = ${soon}
+            faults = [{ at = ${crash}, crash = 7000, for = 500ms }], lasts = ${soon}
             """;
 
     @ParameterizedTest
