@@ -1,11 +1,8 @@
 package hearsay.simulations.console;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /// A text table whose columns are as wide as their widest cell.
 public final class Table {
@@ -30,43 +27,11 @@ public final class Table {
 
     /// Formats the table within a width, as far as wrapping its cells can achieve that.
     public String format(int maxWidth) {
-        int[] widths = columnWidths();
-        while (IntStream.of(widths).sum() + COLUMN_SEPARATOR.length() * (widths.length - 1)
-                > maxWidth) if (!narrowOneColumn(widths)) break;
+        int[] widths = ColumnWidths.of(rows, maxWidth, COLUMN_SEPARATOR.length());
         return rows.stream()
                 .flatMap(row -> linesOf(row, widths).stream())
                 .map(line -> line + "\n")
                 .collect(Collectors.joining());
-    }
-
-    /// Takes one character from the column in which that adds the fewest lines, and among those
-    /// from the widest. The first column names the rows, so it stays whole.
-    private boolean narrowOneColumn(int[] widths) {
-        Optional<Integer> best =
-                IntStream.range(1, widths.length)
-                        .boxed()
-                        .filter(column -> widths[column] > longestWordIn(column))
-                        .min(
-                                Comparator.<Integer>comparingInt(
-                                                column -> heightIfNarrowed(widths, column))
-                                        .thenComparingInt(column -> -widths[column]));
-        best.ifPresent(column -> widths[column]--);
-        return best.isPresent();
-    }
-
-    private int longestWordIn(int column) {
-        return rows.stream()
-                .filter(row -> column < row.size())
-                .flatMap(row -> Terminal.wordsOf(row.get(column)).stream())
-                .mapToInt(word -> word.strip().length())
-                .max()
-                .orElse(0);
-    }
-
-    private int heightIfNarrowed(int[] widths, int column) {
-        int[] narrowed = widths.clone();
-        narrowed[column]--;
-        return rows.stream().mapToInt(row -> linesOf(row, narrowed).size()).sum();
     }
 
     private static List<String> linesOf(List<String> row, int[] widths) {
@@ -111,13 +76,5 @@ public final class Table {
             if (i == 0) text.append("|---".repeat(rows.getFirst().size())).append("|\n");
         }
         return text.toString();
-    }
-
-    private int[] columnWidths() {
-        var widths = new int[rows.stream().mapToInt(List::size).max().orElse(0)];
-        for (List<String> row : rows)
-            for (int column = 0; column < row.size(); column++)
-                widths[column] = Math.max(widths[column], row.get(column).length());
-        return widths;
     }
 }
