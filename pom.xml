@@ -51,7 +51,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- 2.8.5 is the newest Akka that is both open source (Apache-2.0 since 2026-09-20) and on Maven Central. -->
     <akka.version>2.8.5</akka.version>
@@ -104,9 +104,8 @@
     <it.jvms>2</it.jvms>
     <!-- CI's value of it.jvms for the tests that only compute. -->
     <compute.jvms>1</compute.jvms>
-    <!-- Netty needs native access and Unsafe; JDK 21 does not know the second option. Simulated threads need
-         java.lang. -->
-    <test.jvm.options>-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens java.base/java.lang=ALL-UNNAMED -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.jit.level} -XX:MetaspaceSize=128m</test.jvm.options>
+    <!-- Netty needs native access and Unsafe. Simulated threads need java.lang. -->
+    <test.jvm.options>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-opens java.base/java.lang=ALL-UNNAMED -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.jit.level} -XX:MetaspaceSize=128m</test.jvm.options>
     <!-- Outside the soak tier, most tests end before the C2 compiler would pay off. -->
     <test.jit.level>1</test.jit.level>
     <!-- Which tests Failsafe runs. The soak profile changes both. -->
@@ -349,7 +348,7 @@
         <version>${netty.version}</version>
         <classifier>linux-x86_64</classifier>
       </dependency>
-      <!-- Compiles hot Lua functions to JVM classes. The JDK has a class file API only since 24. -->
+      <!-- Compiles hot Lua functions to JVM classes. -->
       <dependency>
         <groupId>org.ow2.asm</groupId>
         <artifactId>asm</artifactId>
@@ -621,26 +620,30 @@
       </plugins>
     </pluginManagement>
     <plugins>
-      <!-- Maven may run on JDK 17: sources are compiled and tested on JDK 25 if it is installed, because
-           @Simulated runs on no other. It is the newest version that this plugin knows to have long-term support.
-
-           The goal is not marked as thread-safe. It shares only its cache of JDKs between modules, which this parent
-           fills before any module starts. .mvn/jvm.config therefore turns off Maven's warning about it. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
         <executions>
           <execution>
             <goals>
-              <goal>select-jdk-toolchain</goal>
+              <goal>enforce</goal>
             </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>[25,)</version>
+                  <message>Hearsay needs JDK 25 or newer. If one is installed, run: JAVA_HOME=$(./hearsay jdk) mvn ...</message>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>Hearsay needs Maven 3.10 or newer. Install it from https://maven.apache.org.</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
           </execution>
         </executions>
-        <configuration>
-          <version>[21,)</version>
-          <comparator>lts,version</comparator>
-        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -648,18 +651,6 @@
         <version>3.16.0</version>
         <configuration>
           <proc>none</proc>
-          <compilerArgs>
-            <!-- On an older JDK, Maven starts a short-lived javac process for each compilation. -->
-            <arg>-J-XX:+UseSerialGC</arg>
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <!-- javac's launcher starts with a heap of 8 MB, and would collect garbage most of the time. -->
-            <arg>-J-Xms256m</arg>
-            <arg>-J-XX:MetaspaceSize=128m</arg>
-            <!-- The first module records javac's own classes in this CDS archive. A JVM ignores an archive that is
-                 missing or does not match it. -->
-            <arg>-J-XX:SharedArchiveFile=${maven.multiModuleProjectDirectory}/simulations/helpers/tiers/target/javac.jsa</arg>
-            <arg>-J-Xlog:disable</arg>
-          </compilerArgs>
         </configuration>
       </plugin>
       <!-- The fast tier: classes named *Test. CONTRIBUTING.md describes the tiers. -->
@@ -682,16 +673,6 @@
   </build>
 
   <profiles>
-    <!-- By default, the toolchains plugin looks no further if Maven's own JDK is new enough. -->
-    <profile>
-      <id>prefer-jdk-25</id>
-      <activation>
-        <jdk>[26,)</jdk>
-      </activation>
-      <properties>
-        <toolchain.jdk.mode>IfSame</toolchain.jdk.mode>
-      </properties>
-    </profile>
     <!-- The integration tier: classes named *IT. -->
     <profile>
       <id>it</id>
@@ -791,26 +772,6 @@
         <defaultGoal>test-compile</defaultGoal>
         <plugins>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <version>3.7.0</version>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>enforce</goal>
-                </goals>
-                <configuration>
-                  <rules>
-                    <requireJavaVersion>
-                      <version>[21,)</version>
-                      <message>The linters run inside Maven, which needs JDK 21 or newer for them. Run: JAVA_HOME=$(./hearsay jdk) mvn ...</message>
-                    </requireJavaVersion>
-                  </rules>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
             <version>3.11.0</version>
@@ -882,7 +843,7 @@
               <execution>
                 <id>default-compile</id>
                 <configuration>
-                  <compilerArgs combine.children="append">
+                  <compilerArgs>
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
@@ -894,7 +855,7 @@
               <execution>
                 <id>default-testCompile</id>
                 <configuration>
-                  <compilerArgs combine.children="append">
+                  <compilerArgs>
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <arg>-XDaddTypeAnnotationsToSymbol=true</arg>

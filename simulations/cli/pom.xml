@@ -116,7 +116,7 @@
         </executions>
       </plugin>
       <!-- picocli is published as Java 5 class files, which an AOT cache cannot hold, so every command would load and
-           verify 170 of them. simulations.jar comes first on the class path, and has them compiled for Java 21. -->
+           verify 170 of them. simulations.jar comes first on the class path, and has them compiled for Java 25. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>

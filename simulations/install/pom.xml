@@ -15,8 +15,6 @@
   <description>What users unpack: the launcher's script and all jars.</description>
 
   <properties>
-    <!-- ReleaseLayout runs inside Maven, which may be on JDK 17. -->
-    <maven.compiler.release>17</maven.compiler.release>
     <release.formats>dir</release.formats>
     <release.with.libraries>false</release.with.libraries>
   </properties>

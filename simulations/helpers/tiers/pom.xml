@@ -36,19 +36,4 @@
       <version>${junit.version}</version>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <!-- Records the CDS archive with which javac starts faster in the other modules. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <compilerArgs combine.children="append">
-            <arg>-J-XX:+AutoCreateSharedArchive</arg>
-          </compilerArgs>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

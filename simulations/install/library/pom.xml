@@ -113,7 +113,7 @@
                 <sourcepath>${project.build.directory}/sources</sourcepath>
                 <outputDirectory>${project.build.directory}</outputDirectory>
                 <legacyMode>true</legacyMode>
-                <release>21</release>
+                <release>${maven.compiler.release}</release>
                 <doclint>none</doclint>
                 <quiet>true</quiet>
                 <use>false</use>

@@ -40,8 +40,6 @@ public final class HeapSize {
 
     private static final long LARGE_HEAP_BYTES = 512 * MEGABYTE;
 
-    private static final int MIN_JDK_FOR_GENERATIONAL_SHENANDOAH = 25;
-
     /// The JVM's default compilation thresholds, overriding those in jvm.options.
     private static final List<String> DEFAULT_COMPILE_THRESHOLDS =
             List.of(
@@ -128,7 +126,7 @@ public final class HeapSize {
         options.add("-Xms" + jvmSize);
         options.add("-XX:+UseTransparentHugePages");
         options.addAll(DEFAULT_COMPILE_THRESHOLDS);
-        if (Runtime.version().feature() >= MIN_JDK_FOR_GENERATIONAL_SHENANDOAH && hasShenandoah()) {
+        if (hasShenandoah()) {
             options.add("-XX:-UseG1GC");
             options.add("-XX:+UseShenandoahGC");
             options.add("-XX:ShenandoahGCMode=generational");

@@ -8,7 +8,7 @@ public final class JvmOptions {
 
     private JvmOptions() {}
 
-    /// Returns whether object headers take 8 bytes instead of 12, which is possible from JDK 25 on.
+    /// Returns whether object headers take 8 bytes instead of 12.
     public static boolean hasCompactHeaders() {
         return isEnabled("UseCompactObjectHeaders");
     }

@@ -1,13 +1,20 @@
 package hearsay.node.net;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_SHORT;
+
 import java.io.File;
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
-import java.lang.reflect.Array;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.Buffer;
-import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Optional;
 import java.util.Set;
@@ -18,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 /// socket(7), which needs no privileges.
 ///
 /// Calls the C library rather than Netty's native transport, which the test kit omits.
-/// `java.lang.foreign` is final only since JDK 22 and we compile for 21, hence the reflection.
 public final class PacketFilter {
 
     /// The architectures for which the constants and the layouts below hold.
@@ -43,14 +49,10 @@ public final class PacketFilter {
     private final MethodHandle getpeername;
 
     /// A `struct sock_fprog`, followed by its one instruction.
-    private final ByteBuffer program = allocate(SOCK_FPROG_BYTES + SOCK_FILTER_BYTES);
-
-    private final long programAddress;
+    private final MemorySegment program = allocate(SOCK_FPROG_BYTES + SOCK_FILTER_BYTES);
 
     /// A `struct sockaddr_storage`, followed by its length.
-    private final ByteBuffer name = allocate(SOCKADDR_BYTES + Integer.BYTES);
-
-    private final long nameAddress;
+    private final MemorySegment name = allocate(SOCKADDR_BYTES + Integer.BYTES);
 
     /// @throws IOException with the reason, if this system has no socket filters
     public static void checkAvailable() throws IOException {
@@ -71,19 +73,17 @@ public final class PacketFilter {
                     "it needs Linux on amd64 or aarch64, but this is %s on %s"
                             .formatted(system, architecture));
         try {
-            setsockopt = function("setsockopt", "INT", "INT", "INT", "LONG", "INT");
-            getsockname = function("getsockname", "INT", "LONG", "LONG");
-            getpeername = function("getpeername", "INT", "LONG", "LONG");
-            programAddress = addressOf(program);
-            nameAddress = addressOf(name);
-        } catch (ReflectiveOperationException e) {
+            setsockopt = function("setsockopt", JAVA_INT, JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT);
+            getsockname = function("getsockname", JAVA_INT, ADDRESS, ADDRESS);
+            getpeername = function("getpeername", JAVA_INT, ADDRESS, ADDRESS);
+        } catch (IllegalCallerException | UnsupportedOperationException e) {
             throw new IOException(
                     "this JVM cannot call the C library; start it with --enable-native-access=ALL-UNNAMED",
                     e);
         }
-        program.putShort(0, (short) 1)
-                .putLong(Long.BYTES, programAddress + SOCK_FPROG_BYTES)
-                .putShort(SOCK_FPROG_BYTES, BPF_RET_K);
+        program.set(JAVA_SHORT, 0, (short) 1);
+        program.set(ADDRESS, Long.BYTES, program.asSlice(SOCK_FPROG_BYTES));
+        program.set(JAVA_SHORT, SOCK_FPROG_BYTES, BPF_RET_K);
     }
 
     /// Attaches the filter to a socket, for the rest of its life.
@@ -94,7 +94,7 @@ public final class PacketFilter {
                         descriptor,
                         SOL_SOCKET,
                         SO_ATTACH_FILTER,
-                        programAddress,
+                        program,
                         SOCK_FPROG_BYTES);
         if (result != 0) throw new IOException("the kernel refuses the socket filter");
     }
@@ -115,14 +115,14 @@ public final class PacketFilter {
 
     private Optional<InetSocketAddress> readName(MethodHandle function, int descriptor)
             throws IOException {
-        name.putInt(SOCKADDR_BYTES, SOCKADDR_BYTES);
-        if (call(function, descriptor, nameAddress, nameAddress + SOCKADDR_BYTES) != 0)
+        name.set(JAVA_INT, SOCKADDR_BYTES, SOCKADDR_BYTES);
+        if (call(function, descriptor, name, name.asSlice(SOCKADDR_BYTES)) != 0)
             return Optional.empty();
-        short family = name.getShort(0);
+        short family = name.get(JAVA_SHORT, 0);
         if (family != AF_INET && family != AF_INET6) return Optional.empty();
-        var address = new byte[family == AF_INET ? 4 : 16];
-        name.get(family == AF_INET ? 4 : 8, address);
-        int port = Byte.toUnsignedInt(name.get(2)) << 8 | Byte.toUnsignedInt(name.get(3));
+        byte[] address =
+                (family == AF_INET ? name.asSlice(4, 4) : name.asSlice(8, 16)).toArray(JAVA_BYTE);
+        int port = Short.toUnsignedInt(name.get(JAVA_SHORT.withOrder(ByteOrder.BIG_ENDIAN), 2));
         return Optional.of(new InetSocketAddress(InetAddress.getByAddress(address), port));
     }
 
@@ -134,51 +134,16 @@ public final class PacketFilter {
         }
     }
 
-    private static ByteBuffer allocate(int bytes) {
-        return ByteBuffer.allocateDirect(bytes).order(ByteOrder.nativeOrder());
+    private static MemorySegment allocate(int bytes) {
+        return Arena.ofAuto().allocate(bytes, Long.BYTES);
     }
 
-    private static long addressOf(ByteBuffer buffer) throws ReflectiveOperationException {
-        Class<?> segmentType = foreignClass("MemorySegment");
-        Object segment = segmentType.getMethod("ofBuffer", Buffer.class).invoke(null, buffer);
-        return (long) segmentType.getMethod("address").invoke(segment);
-    }
-
-    /// Returns a function that returns an int. Pointers are passed as LONG.
-    private static MethodHandle function(String name, String... parameters)
-            throws ReflectiveOperationException {
-        Class<?> linkerType = foreignClass("Linker");
-        Class<?> layoutType = foreignClass("MemoryLayout");
-        Class<?> functionType = foreignClass("FunctionDescriptor");
-        Object linker = linkerType.getMethod("nativeLinker").invoke(null);
-        Object library = linkerType.getMethod("defaultLookup").invoke(linker);
-        var symbol =
-                (Optional<?>)
-                        foreignClass("SymbolLookup")
-                                .getMethod("find", String.class)
-                                .invoke(library, name);
-        Object layouts = Array.newInstance(layoutType, parameters.length);
-        for (int i = 0; i < parameters.length; i++) Array.set(layouts, i, layout(parameters[i]));
-        Object signature =
-                functionType
-                        .getMethod("of", layoutType, layouts.getClass())
-                        .invoke(null, layout("INT"), layouts);
-        Object options = Array.newInstance(foreignClass("Linker$Option"), 0);
-        return (MethodHandle)
-                linkerType
-                        .getMethod(
-                                "downcallHandle",
-                                foreignClass("MemorySegment"),
-                                functionType,
-                                options.getClass())
-                        .invoke(linker, symbol.orElseThrow(), signature, options);
-    }
-
-    private static Object layout(String type) throws ReflectiveOperationException {
-        return foreignClass("ValueLayout").getField("JAVA_" + type).get(null);
-    }
-
-    private static Class<?> foreignClass(String name) throws ClassNotFoundException {
-        return Class.forName("java.lang.foreign." + name);
+    /// Links a function of the C library that returns an int.
+    @SuppressWarnings("restricted") // The constructor reports a JVM that denies native access.
+    private static MethodHandle function(String name, MemoryLayout... parameters) {
+        var linker = Linker.nativeLinker();
+        return linker.downcallHandle(
+                linker.defaultLookup().findOrThrow(name),
+                FunctionDescriptor.of(JAVA_INT, parameters));
     }
 }

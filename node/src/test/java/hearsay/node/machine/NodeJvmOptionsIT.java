@@ -40,16 +40,9 @@ class NodeJvmOptionsIT {
         assertThat(output).containsPattern(" UseCompressedOops += true");
     }
 
-    /// Reads the options as the launcher script does: a `23-:` prefix means JDK 23 and later.
     private static List<String> readOptions() throws IOException {
-        List<String> options = new ArrayList<>();
-        for (var line : Files.readAllLines(Path.of("src/main/launch/jvm.options"))) {
-            if (line.isBlank() || line.startsWith("#")) continue;
-            int separator = line.indexOf("-:");
-            if (separator < 0) options.add(line);
-            else if (Runtime.version().feature() >= Integer.parseInt(line.substring(0, separator)))
-                options.add(line.substring(separator + 2));
-        }
-        return options;
+        return Files.readAllLines(Path.of("src/main/launch/jvm.options")).stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .toList();
     }
 }

@@ -1,7 +1,6 @@
 package hearsay.simulations.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import hearsay.simulations.evidence.Release;
 import hearsay.simulations.program.NodeJvm;
@@ -29,7 +28,6 @@ class AotTrainingIT {
     @Test
     @Tag("aot-cache")
     void training_writes_node_and_launcher_caches() throws Exception {
-        assumeTrue(Runtime.version().feature() >= NodeJvm.MIN_AOT_JDK, "no AOT cache");
         // CI trains once, before the tests of all modules.
         Path cachePrefix =
                 Release.TRAINED.isPresent()
@@ -65,7 +63,6 @@ class AotTrainingIT {
 
     @Test
     void interrupted_training_stops_its_child_processes() throws Exception {
-        assumeTrue(Runtime.version().feature() >= NodeJvm.MIN_AOT_JDK, "no AOT cache");
         Path cachePrefix = directory.resolve("cache/jdk");
         Process training = startTraining(cachePrefix);
         List<ProcessHandle> children = awaitNodes(training);

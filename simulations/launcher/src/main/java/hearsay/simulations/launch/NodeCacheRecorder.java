@@ -4,7 +4,6 @@ import hearsay.node.host.FreePorts;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.program.Installation;
-import hearsay.simulations.program.NodeJvm;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -26,9 +25,7 @@ public final class NodeCacheRecorder {
     /// A failure gives only a warning, because nodes also start without the cache.
     public static synchronized void recordIfMissing(boolean overAkka) {
         Path cache = overAkka ? Installation.akkaCache() : Installation.nodeCache();
-        if (Runtime.version().feature() < NodeJvm.MIN_AOT_JDK
-                || "0".equals(System.getenv("HEARSAY_TRAINING_PORT"))
-                || Files.exists(cache)) return;
+        if ("0".equals(System.getenv("HEARSAY_TRAINING_PORT")) || Files.exists(cache)) return;
         try (var lockFile =
                 FileChannel.open(
                         Path.of(cache + ".lock"),

@@ -72,7 +72,7 @@ import picocli.CommandLine.Unmatched;
             "  ${ROOT-COMMAND-NAME} up redis.conf sentinel.conf --on valkey-server",
             "",
             "Environment (for all commands):",
-            "  HEARSAY_JAVA_HOME      the JDK to use; otherwise 25, or else the newest from 21 on, in",
+            "  HEARSAY_JAVA_HOME      the JDK to use; otherwise 25, or else the newest after it, in",
             "                         JAVA_HOME, the PATH, then the usual directories",
             "  HEARSAY_JAVA_OPTS      options for the JVMs of nodes and of sim, added after the defaults:",
             "                         -Xmx256m",

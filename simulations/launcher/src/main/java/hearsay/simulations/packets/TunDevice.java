@@ -1,13 +1,17 @@
 package hearsay.simulations.packets;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static java.lang.foreign.ValueLayout.JAVA_SHORT;
+
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
-import java.lang.reflect.Array;
-import java.nio.Buffer;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -91,70 +95,24 @@ final class TunDevice implements AutoCloseable {
     }
 
     private static void attach(int fd, String name) throws IOException {
-        var request = ByteBuffer.allocateDirect(REQUEST_BYTES).order(ByteOrder.nativeOrder());
-        request.put(0, name.getBytes(StandardCharsets.US_ASCII));
-        request.putShort(NAME_BYTES, TUN_FLAGS);
         int result;
-        try {
-            result = (int) ioctl().invokeWithArguments(fd, TUNSETIFF, segment(request));
+        try (var arena = Arena.ofConfined()) {
+            MemorySegment request = arena.allocate(REQUEST_BYTES, Long.BYTES);
+            request.setString(0, name);
+            request.set(JAVA_SHORT, NAME_BYTES, TUN_FLAGS);
+            result = (int) ioctl().invokeExact(fd, TUNSETIFF, request);
         } catch (Throwable e) {
             throw new IOException("this JDK cannot call ioctl: " + e, e);
         }
         if (result != 0) throw new IOException("cannot create the device " + name);
     }
 
-    // java.lang.foreign is final only since JDK 22 and we compile for 21, so it is called by
-    // reflection.
-
-    private static MethodHandle ioctl() throws ReflectiveOperationException {
-        Class<?> linkerType = foreignClass("Linker");
-        Class<?> optionType = foreignClass("Linker$Option");
-        Class<?> layoutType = foreignClass("MemoryLayout");
-        Class<?> functionType = foreignClass("FunctionDescriptor");
-        Object linker = linkerType.getMethod("nativeLinker").invoke(null);
-        Object library = linkerType.getMethod("defaultLookup").invoke(linker);
-        Optional<?> symbol =
-                (Optional<?>)
-                        foreignClass("SymbolLookup")
-                                .getMethod("find", String.class)
-                                .invoke(library, "ioctl");
-        Object arguments =
-                arrayOf(layoutType, layout("JAVA_INT"), layout("JAVA_LONG"), layout("ADDRESS"));
-        Object function =
-                functionType
-                        .getMethod("of", layoutType, arguments.getClass())
-                        .invoke(null, layout("JAVA_INT"), arguments);
-        Object options =
-                arrayOf(
-                        optionType,
-                        optionType.getMethod("firstVariadicArg", int.class).invoke(null, 2));
-        return (MethodHandle)
-                linkerType
-                        .getMethod(
-                                "downcallHandle",
-                                foreignClass("MemorySegment"),
-                                functionType,
-                                options.getClass())
-                        .invoke(linker, symbol.orElseThrow(), function, options);
-    }
-
-    private static Object segment(Buffer buffer) throws ReflectiveOperationException {
-        return foreignClass("MemorySegment")
-                .getMethod("ofBuffer", Buffer.class)
-                .invoke(null, buffer);
-    }
-
-    private static Object layout(String name) throws ReflectiveOperationException {
-        return foreignClass("ValueLayout").getField(name).get(null);
-    }
-
-    private static Object arrayOf(Class<?> type, Object... elements) {
-        Object array = Array.newInstance(type, elements.length);
-        for (int i = 0; i < elements.length; i++) Array.set(array, i, elements[i]);
-        return array;
-    }
-
-    private static Class<?> foreignClass(String name) throws ClassNotFoundException {
-        return Class.forName("java.lang.foreign." + name);
+    @SuppressWarnings("restricted") // The launcher enables native access.
+    private static MethodHandle ioctl() {
+        var linker = Linker.nativeLinker();
+        return linker.downcallHandle(
+                linker.defaultLookup().findOrThrow("ioctl"),
+                FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, ADDRESS),
+                Linker.Option.firstVariadicArg(2));
     }
 }

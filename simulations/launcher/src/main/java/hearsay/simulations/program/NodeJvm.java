@@ -19,9 +19,6 @@ public final class NodeJvm {
     /// The system property that names the directory with node.jar, lib/ and jvm.options.
     public static final String HOME_PROPERTY = Installation.HOME_PROPERTY;
 
-    /// The first JDK that has `-XX:AOTCache`.
-    public static final int MIN_AOT_JDK = 25;
-
     private static final String ONLY_C1 = "-XX:TieredStopAtLevel=1";
     private static final Pattern AKKA_DIRECTIVE =
             Pattern.compile("(?im)^(hearsay-)?cluster-bus akka$");
@@ -73,7 +70,7 @@ public final class NodeJvm {
         Path home = Installation.home();
         List<String> command = new ArrayList<>();
         command.add(LocalSystem.javaExecutable());
-        command.addAll(options(home.resolve("jvm.options"), Runtime.version().feature()));
+        command.addAll(readOptions(home.resolve("jvm.options")));
         Path cache = Installation.nodeCache();
         Path akkaCache = Installation.akkaCache();
         if (joinsAkkaCluster(configuration)) {
@@ -82,8 +79,7 @@ public final class NodeJvm {
         }
         boolean isRecording =
                 jvmOptions.stream().anyMatch(option -> option.startsWith("-XX:AOTCacheOutput"));
-        if (Runtime.version().feature() >= MIN_AOT_JDK && Files.exists(cache) && !isRecording)
-            command.add("-XX:AOTCache=" + cache);
+        if (Files.exists(cache) && !isRecording) command.add("-XX:AOTCache=" + cache);
         command.addAll(jvmOptions);
         return command;
     }
@@ -109,25 +105,13 @@ public final class NodeJvm {
         return arguments;
     }
 
-    /// Returns the options in the file that apply to this JDK. The prefix `23-:` means JDK 23 and
-    /// newer.
-    public static List<String> options(Path file, int jdkVersion) {
+    private static List<String> readOptions(Path file) {
         try {
-            return options(Files.readAllLines(file), jdkVersion);
+            return Files.readAllLines(file).stream()
+                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                    .toList();
         } catch (IOException e) {
             throw new CommandFailedException("Cannot read " + file + ": " + e.getMessage());
         }
-    }
-
-    public static List<String> options(List<String> lines, int jdkVersion) {
-        List<String> options = new ArrayList<>();
-        for (String line : lines) {
-            if (line.isBlank() || line.startsWith("#")) continue;
-            int separator = line.indexOf("-:");
-            if (!Character.isDigit(line.charAt(0))) options.add(line);
-            else if (Integer.parseInt(line.substring(0, separator)) <= jdkVersion)
-                options.add(line.substring(separator + 2));
-        }
-        return options;
     }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.process.ProcessDirectory;
-import hearsay.simulations.program.NodeJvm;
 import hearsay.simulations.program.NodeKind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -113,13 +112,6 @@ class UpDirectivesTest {
                         List.of("requirepass", "a \"b\\")));
         assertThat(Files.readAllLines(nodeDirectory.configFile()))
                 .endsWith("port 7000", "save \"\"", "requirepass \"a \\\"b\\\\\"");
-    }
-
-    @Test
-    void omits_jvm_options_of_newer_jdks() {
-        List<String> file = List.of("# why", "", "-Xmx128m", "23-:--new");
-        assertThat(NodeJvm.options(file, 21)).containsExactly("-Xmx128m");
-        assertThat(NodeJvm.options(file, 23)).containsExactly("-Xmx128m", "--new");
     }
 
     private static void assertRejected(String reason, String... args) {

@@ -105,7 +105,6 @@ abstract class SequentialModel {
         }
 
         private static long impliedPreviousValue(Operation operation) {
-            // For a pattern switch here, javac 21 generates code that fails verification.
             RedisReply reply = replyOf(operation);
             ClientCall call = operation.call();
             if (reply instanceof Number(long value))

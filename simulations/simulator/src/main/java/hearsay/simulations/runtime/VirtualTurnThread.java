@@ -10,11 +10,9 @@ import org.jspecify.annotations.Nullable;
 /// takes less than a microsecond.
 ///
 /// The JDK has no public API for choosing the carrier of a virtual thread, but has an internal one
-/// in `java.lang`, which the launcher opens (`--add-opens java.base/java.lang=ALL-UNNAMED`). Before
-/// Java 24, a virtual thread that waits inside `synchronized` would pin its carrier.
+/// in `java.lang`, which the launcher opens (`--add-opens java.base/java.lang=ALL-UNNAMED`).
 final class VirtualTurnThread extends TurnThread {
 
-    private static final int FIRST_JDK_WITHOUT_PINNING = 24;
     private static final @Nullable Method FACTORY_METHOD = findFactoryMethod();
 
     static final boolean IS_SUPPORTED = FACTORY_METHOD != null;
@@ -64,7 +62,6 @@ final class VirtualTurnThread extends TurnThread {
     }
 
     private static @Nullable Method findFactoryMethod() {
-        if (Runtime.version().feature() < FIRST_JDK_WITHOUT_PINNING) return null;
         try {
             var method =
                     Class.forName("java.lang.ThreadBuilders")

@@ -11,7 +11,7 @@ class StuckWorkerDetectorIT {
 
     @Test
     void detects_worker_that_never_yields() throws InterruptedException {
-        assumeTrue(VirtualTurnThread.IS_SUPPORTED, "older JDKs notice it in PlatformTurnThread");
+        assumeTrue(VirtualTurnThread.IS_SUPPORTED, "other JVMs notice it in PlatformTurnThread");
         var detector = new StuckWorkerDetector(3);
         var isReleased = new AtomicBoolean();
         var worker =

@@ -33,8 +33,7 @@ class ProcessesIT {
 
         assertThatThrownBy(() -> Class.forName("akka.actor.ActorRef"))
                 .isInstanceOf(ClassNotFoundException.class);
-        if (Runtime.version().feature() >= 25
-                && !"0".equals(System.getenv("HEARSAY_TRAINING_PORT")))
+        if (!"0".equals(System.getenv("HEARSAY_TRAINING_PORT")))
             assertThat(
                             ProcessHandle.of(replica.pid())
                                     .orElseThrow()

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// on the class path, where `hearsay:simulations` puts it. Likewise locates the simulator.
 final class HostingLoader {
 
-    private static final int MIN_JAVA_VERSION = 21;
+    private static final int MIN_JAVA_VERSION = 25;
 
     /// The cached instance. It is collected if memory is low and no node is running; the classes
     /// are then reloaded.

@@ -72,7 +72,7 @@ public final class Installer {
         boolean compilesJava = (manifest.install() + manifest.files()).contains("$JAVAC");
         if (compilesJava && Driver.findJdk().isEmpty())
             throw new UnavailableException(
-                    "javac is not on the PATH or in JAVA_HOME; install a JDK 21 or newer");
+                    "javac is not on the PATH or in JAVA_HOME; install a JDK 25 or newer");
         if (manifest.files().isEmpty() && manifest.install().isEmpty())
             return new Driver(manifest, Path.of("").toAbsolutePath());
         String baseName = manifest.name().replaceFirst("@.*", "");

@@ -3,7 +3,7 @@
 # A further library may follow, as GROUP ARTIFACT VERSION.
 set -eu
 if ! [ -x "$JAVAC" ]; then
-    echo "Install a JDK 21 or newer: the driver must be compiled."
+    echo "Install a JDK 25 or newer: the driver must be compiled."
     exit 69
 fi
 dependency() {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Opens `java.base` to this module, and wraps the few operations of the JDK's internal `Unsafe`
 /// that the runtime needs. They are method handles because the module is compiled against the
-/// public API of Java 21.
+/// public API.
 public final class JdkInternals {
 
     static {
