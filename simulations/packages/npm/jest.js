@@ -4,14 +4,14 @@ const { Scope, sharedServer, stopSharedServer } = require("./lib/scope.js");
 
 /** @import { Hearsay } from "./index.js" */
 
-/** @type {Set<Scope>} */
+/** @type {Set<InstanceType<typeof Scope>>} */
 const running = new Set();
 
 /**
  * The scopes of the tests that have ended. They stay open until the next test begins, because Jest runs the user's
  * afterEach hooks after ours, and those may close clients gracefully.
  *
- * @type {Scope[]}
+ * @type {InstanceType<typeof Scope>[]}
  */
 const ended = [];
 
@@ -56,7 +56,7 @@ function markSkipped(test, reason) {
   console.warn(`Skipped "${test.name}": ${reason}`);
 }
 
-/** @param {Scope} scope */
+/** @param {InstanceType<typeof Scope>} scope */
 async function fail(scope) {
   if (!running.delete(scope)) return;
   const logs = await scope.fail();

@@ -15,7 +15,7 @@ class Group {
   #path;
 
   /**
-   * @param {Http} http
+   * @param {InstanceType<typeof Http>} http
    * @param {Pick<api.Group, "id" | "host" | "port" | "url" | "seeds" | "masterName" | "reader" | "tls">} json
    */
   constructor(http, json) {

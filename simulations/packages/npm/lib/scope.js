@@ -29,7 +29,7 @@ async function stopSharedServer() {
 
 /** The groups of one test, which runs from the construction until `pass` or `fail`. */
 class Scope {
-  /** @type {Promise<Group>[]} */
+  /** @type {Promise<InstanceType<typeof Group>>[]} */
   #creations = [];
 
   /** @type {api.Group[]} */
