@@ -69,7 +69,7 @@
     <picocli.version>4.7.7</picocli.version>
     <progressbar.version>0.10.2</progressbar.version>
     <commons-statistics.version>1.2</commons-statistics.version>
-    <xchart.version>4.0.3</xchart.version>
+    <xchart.version>4.0.4</xchart.version>
     <jackson.version>2.23.1</jackson.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <uplot.version>1.6.30</uplot.version>
@@ -77,11 +77,12 @@
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.4.1</awaitility.version>
     <archunit.version>1.5.1</archunit.version>
-    <everit.version>1.14.6</everit.version>
+    <everit.version>1.14.8</everit.version>
     <!-- The simulator imitates Jedis 6.2 and Lettuce 6.8, and tests compare it with these versions. The kit's matrix
          and `check clients` use the newer ones. -->
     <lettuce.version>6.8.1.RELEASE</lettuce.version>
     <jedis.version>6.2.0</jedis.version>
+    <!-- The tables in docs/results are measured with this version, and tests compare with them. -->
     <redisson.version>4.8.0</redisson.version>
     <bucket4j.version>8.19.0</bucket4j.version>
     <!-- Spring's libraries and ShedLock stay in the generation of Spring Boot 3.5, the oldest that the kit supports. -->
@@ -95,10 +96,9 @@
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-boot-4.version>4.2.1</spring-boot-4.version>
     <!-- Each version of Error Prone may add checks that fail the build, so update it in a change of its own. -->
-    <errorprone.version>2.45.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
-    <!-- Surefire 3.7 and flatten-maven-plugin 1.9 do not run on Maven 3.8, which Debian 12 has. -->
-    <surefire.version>3.6.1</surefire.version>
+    <surefire.version>3.7.0</surefire.version>
     <!-- Forked JVMs per module. Integration tests mostly wait, so some modules run more than there are cores. -->
     <test.jvms>1</test.jvms>
     <it.jvms>2</it.jvms>
@@ -589,12 +589,12 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
-          <version>1.8.0</version>
+          <version>1.10.2</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -774,7 +774,7 @@
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
+            <version>3.12.0</version>
             <configuration>
               <!-- All files of this commit have passed. Remove the line when the formatter or its options change. -->
               <ratchetFrom>6cb25b603</ratchetFrom>
@@ -913,7 +913,7 @@
           <plugin>
             <groupId>com.github.siom79.japicmp</groupId>
             <artifactId>japicmp-maven-plugin</artifactId>
-            <version>0.27.0</version>
+            <version>1.1.0</version>
             <configuration>
               <skip>${api.check.skip}</skip>
               <oldVersion>

@@ -19,16 +19,16 @@
       <groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>6.2.0</version>
     </dependency>
     <dependency>
-      <groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>5.13.4</version><scope>test</scope>
+      <groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>6.1.3</version><scope>test</scope>
     </dependency>
   </dependencies>
 
   <build>
     <testSourceDirectory>.</testSourceDirectory>
     <plugins>
-      <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.14.1</version></plugin>
+      <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version></plugin>
       <plugin>
-        <artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
+        <artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version>
         <configuration><failIfNoTests>true</failIfNoTests></configuration>
       </plugin>
     </plugins>

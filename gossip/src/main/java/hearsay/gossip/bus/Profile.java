@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param master the sender's master, null if the sender is a master
 /// @param ip the announced IP address, or "" to make receivers use the connection's peer address
 /// @param port the client port for plain TCP
-/// @param tlsPort the client port for TLS, 0 for none. (The wire fields are `port` and `pport`;
+/// @param tlsPort the client port for TLS, 0 for none. (The wire fields are "port" and "pport";
 ///   `tls-cluster` determines which is the TLS port.)
 /// @param busPort the cluster bus port
 /// @param flags the sender's own flags, see [hearsay.gossip.model.NodeFlags]

@@ -253,7 +253,7 @@ public final class Settings {
         return userLines;
     }
 
-    /// Sets the source of the `user` lines for `CONFIG REWRITE`.
+    /// Sets the source of the "user" lines for `CONFIG REWRITE`.
     public void setUserLinesSupplier(Supplier<List<DirectiveType.Line>> users) {
         userLinesSupplier = users;
     }

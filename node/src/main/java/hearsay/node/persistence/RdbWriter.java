@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// [RdbType] in order.
 public final class RdbWriter {
 
-    /// The `rdbcompression` and `rdbchecksum` settings, and the server version that the node
+    /// The "rdbcompression" and "rdbchecksum" settings, and the server version that the node
     /// emulates.
     public record Options(boolean compression, boolean checksum, ServerVersion version) {
 

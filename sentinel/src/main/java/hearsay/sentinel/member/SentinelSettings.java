@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param denyScriptsReconfig true to forbid changing script paths with SENTINEL SET
 /// @param sentinelUser the user for AUTH to other Sentinels, or null for the default user
 /// @param sentinelPass the password for AUTH to other Sentinels, or null for none
-/// @param logLevel the value of the `loglevel` directive
+/// @param logLevel the value of the "loglevel" directive
 /// @param monitored the monitored masters in file order, with unique names
 public record SentinelSettings(
         String myId,

@@ -37,7 +37,10 @@ final class SortOrder {
         this.descending = descending;
         var ascending = alphabetic ? alphabeticComparator(comparesPastNul) : numericComparator();
         // Not reversed(): equal elements keep their order.
-        comparator = descending ? (first, second) -> -ascending.compare(first, second) : ascending;
+        comparator =
+                descending
+                        ? (first, second) -> -Integer.signum(ascending.compare(first, second))
+                        : ascending;
     }
 
     private static Comparator<Item> numericComparator() {

@@ -43,7 +43,7 @@ public final class ActorSentinels extends ActorGroup {
     /// Spawns a group, and waits until each Sentinel is connected to all other members. The quorum
     /// is a majority, and the default `down-after-milliseconds` is one second.
     ///
-    /// @param config lines of redis.conf, and lines of sentinel.conf that start with `sentinel`;
+    /// @param config lines of redis.conf, and lines of sentinel.conf that start with "sentinel";
     ///   lines that start with `hearsay-` go into both files
     public static ActorSentinels spawn(
             ActorTestKit testKit, int replicas, int sentinels, String... config) {

@@ -11,7 +11,7 @@ import java.util.SortedMap;
 ///
 /// @param readings always has the size; a value that INFO does not show is absent, never 0
 /// @param backlog the server's `repl-backlog-size`
-/// @param maxMemory the highest `maxmemory` of the servers
+/// @param maxMemory the highest "maxmemory" of the servers
 /// @param directives the settings for eviction and persistence that a copy of the server needs
 /// @param notes the limits of these readings
 public record ReportedData(

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /// @param priorities `replica-priority` of the first replicas; the others have the default
 /// @param sentinelsPerClient the number of Sentinels that each client queries and subscribes to,
 ///   starting at the index of its client number
-/// @param options further options of every master, each as in sentinel.conf but without `sentinel`
+/// @param options further options of every master, each as in sentinel.conf but without "sentinel"
 ///   and the master's name: `rename-command CONFIG HIDDEN`
 public record SentinelPlan(
         int sentinels,

@@ -7,5 +7,5 @@ version=${version#netty-common-}
 architecture=$(uname -m | sed s/aarch64/aarch_64/)
 for artifact in "netty-transport-classes-epoll:$version" "netty-transport-native-epoll:$version:jar:linux-$architecture"; do
     MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" mvn -B -q \
-        org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy -Dartifact="io.netty:$artifact" -DoutputDirectory=native
+        org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy -Dartifact="io.netty:$artifact" -DoutputDirectory=native
 done

@@ -17,13 +17,13 @@ cat >pom.xml <<POM
     $(dependency "$1" "$2" "$VERSION")
     $([ $# -lt 5 ] || dependency "$3" "$4" "$5")
     $(dependency com.google.code.gson gson 2.13.2)
-    $(dependency org.slf4j slf4j-api 2.0.17)
-    $(dependency org.slf4j slf4j-simple 2.0.17)
+    $(dependency org.slf4j slf4j-api 2.0.20)
+    $(dependency org.slf4j slf4j-simple 2.0.20)
   </dependencies>
 </project>
 POM
 MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" mvn -B -q \
-    org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies -DoutputDirectory=lib
+    org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies -DoutputDirectory=lib
 "$JAVAC" -J-XX:TieredStopAtLevel=1 -proc:none -nowarn -cp 'lib/*' -d classes ./*.java
 mkdir -p classes/META-INF/services
 echo "Protocol\$Resolver" >classes/META-INF/services/java.net.spi.InetAddressResolverProvider

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 ///
 /// @param values the values that differ from the default, in the form of CONFIG GET
 /// @param renames the new name of each renamed command, in lower case; empty if it is disabled
-/// @param users the arguments of each `user` line
+/// @param users the arguments of each "user" line
 /// @param sentinel the arguments of each `sentinel` line
 /// @param isComplete true if a directive that the input does not show has its default
 public record Configuration(

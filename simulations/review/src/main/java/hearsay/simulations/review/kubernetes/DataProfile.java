@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 /// @param isCalibrated whether all rates were measured on the user's machines
 /// @param isPeakUnknown whether `writes` comes from INFO, which may have been taken at a quiet time
 /// @param backlog the `repl-backlog-size` in INFO, which applies if the manifests set none
-/// @param maxMemory the `maxmemory` in INFO, which applies if the manifests set none
+/// @param maxMemory the "maxmemory" in INFO, which applies if the manifests set none
 /// @param notes sentences about the values that were read from INFO
 public record DataProfile(
         OptionalLong size,
