@@ -167,7 +167,7 @@ public final class Attempt {
     private List<Effect> onReply(Endpoint from, Reply reply, long nowMillis) {
         if (!(reply instanceof Reply.Failure failure) || initialTarget instanceof Target.Exactly)
             return complete(reply);
-        var errorKind = Trouble.of(failure);
+        var errorKind = ErrorKind.of(failure);
         if (errorKind == null) return complete(reply);
         lastError = failure.text();
         lastErrorCode = failure.code();

@@ -13,11 +13,11 @@ final class ClientCounters {
     private final LongAdder retries = new LongAdder();
     private final LongAdder failures = new LongAdder();
     private final LongAdder recoveryMillis = new LongAdder();
-    private final Map<Trouble, LongAdder> errorCounts = new EnumMap<>(Trouble.class);
+    private final Map<ErrorKind, LongAdder> errorCounts = new EnumMap<>(ErrorKind.class);
 
     /// Creates all counters up front, so that the map itself is never modified.
     ClientCounters() {
-        for (var errorKind : Trouble.values()) errorCounts.put(errorKind, new LongAdder());
+        for (var errorKind : ErrorKind.values()) errorCounts.put(errorKind, new LongAdder());
     }
 
     void recordSend(Attempt.Why reason) {
@@ -28,7 +28,7 @@ final class ClientCounters {
         }
     }
 
-    void recordError(Trouble errorKind) {
+    void recordError(ErrorKind errorKind) {
         Objects.requireNonNull(errorCounts.get(errorKind)).increment();
     }
 
@@ -41,7 +41,7 @@ final class ClientCounters {
     }
 
     Metrics snapshot(long refreshes) {
-        var counts = new EnumMap<Trouble, Long>(Trouble.class);
+        var counts = new EnumMap<ErrorKind, Long>(ErrorKind.class);
         errorCounts.forEach((errorKind, counter) -> {
             if (counter.sum() > 0) counts.put(errorKind, counter.sum());
         });

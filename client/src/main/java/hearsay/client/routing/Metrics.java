@@ -19,17 +19,17 @@ public record Metrics(
         long retries,
         long refreshes,
         long failures,
-        Map<Trouble, Long> troubles,
+        Map<ErrorKind, Long> troubles,
         long troubledMillis) {
 
     public Metrics {
-        var copy = new EnumMap<Trouble, Long>(Trouble.class);
+        var copy = new EnumMap<ErrorKind, Long>(ErrorKind.class);
         copy.putAll(troubles);
         troubles = Collections.unmodifiableMap(copy);
     }
 
     /// Returns the number of occurrences of this kind of error.
-    public long met(Trouble errorKind) {
+    public long met(ErrorKind errorKind) {
         return troubles.getOrDefault(errorKind, 0L);
     }
 }

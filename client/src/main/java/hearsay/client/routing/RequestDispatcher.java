@@ -343,7 +343,7 @@ final class RequestDispatcher {
         counters.recordSend(reason);
     }
 
-    void recordError(Trouble errorKind) {
+    void recordError(ErrorKind errorKind) {
         counters.recordError(errorKind);
     }
 

@@ -128,10 +128,10 @@ class RoutedRequest extends IntrusiveList.Link<RoutedRequest> implements Answer 
                 switch (event) {
                     case Attempt.Event.Replied(Endpoint from, Reply reply) ->
                             fixedEndpoint == null && reply instanceof Reply.Failure error
-                                    ? Trouble.of(error)
+                                    ? ErrorKind.of(error)
                                     : null;
                     case Attempt.Event.Lost(Endpoint to, ConnectionFailure failure) ->
-                            Trouble.of(failure);
+                            ErrorKind.of(failure);
                     case Attempt.Event.Begin begin -> null;
                     case Attempt.Event.Tick tick -> null;
                 };

@@ -187,15 +187,17 @@ public final class Session implements AutoCloseable {
     private void onError(Reply.Failure error) {
         // EXECABORT also ends the transaction and unwatches all keys.
         if (error.code().equals("EXECABORT")) clearTransactionState();
-        var errorKind = Trouble.of(error);
+        var errorKind = ErrorKind.of(error);
         if (errorKind == null) return;
         dispatcher.recordError(errorKind);
         var redirection = parseMoved(errorKind, error);
         if (redirection != null) topology.updateSlot(redirection.slot(), redirection.endpoint());
-        if (errorKind != Trouble.ASK && errorKind != Trouble.TRYAGAIN) topology.refresh(null);
+        if (errorKind != ErrorKind.ASK && errorKind != ErrorKind.TRYAGAIN) topology.refresh(null);
     }
 
-    private @Nullable Redirection parseMoved(Trouble errorKind, Reply.Failure error) {
-        return errorKind == Trouble.MOVED ? Redirection.parse(error, connection.endpoint()) : null;
+    private @Nullable Redirection parseMoved(ErrorKind errorKind, Reply.Failure error) {
+        return errorKind == ErrorKind.MOVED
+                ? Redirection.parse(error, connection.endpoint())
+                : null;
     }
 }

@@ -331,7 +331,7 @@ public final class Subscriber implements AutoCloseable {
         var subscription = pending == null ? null : subscriptions.get(pending.topic());
         if (subscription == null || subscription.channelLink != channelLink) return;
         subscription.channelLink = null;
-        var errorKind = Trouble.of(error);
+        var errorKind = ErrorKind.of(error);
         if (errorKind == null) {
             subscriptions.remove(subscription.topic);
             subscription.confirmed.completeExceptionally(new RequestFailed(error.text(), false, 1));
@@ -339,7 +339,7 @@ public final class Subscriber implements AutoCloseable {
         }
         dispatcher.recordError(errorKind);
         interrupt(subscription, error.text());
-        var redirection = errorKind == Trouble.MOVED ? Redirection.parse(error, from) : null;
+        var redirection = errorKind == ErrorKind.MOVED ? Redirection.parse(error, from) : null;
         if (redirection != null) topology.updateSlot(redirection.slot(), redirection.endpoint());
         topology.refresh(redirection == null ? null : redirection.endpoint());
         scheduleRetry();
@@ -355,7 +355,7 @@ public final class Subscriber implements AutoCloseable {
             subscription.channelLink = null;
             interrupt(subscription, reason);
         }
-        dispatcher.recordError(Trouble.BROKEN);
+        dispatcher.recordError(ErrorKind.BROKEN);
         topology.markUnresponsive(endpoint);
         topology.refresh(null);
         scheduleRetry();

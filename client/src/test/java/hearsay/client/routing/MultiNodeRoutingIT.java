@@ -82,7 +82,7 @@ class MultiNodeRoutingIT {
             assertThat(client.call(fromReplica, "GET", "foo").text()).isEqualTo("B");
             c.close();
             assertThat(client.call(fromReplica, "GET", "foo").text()).isEqualTo("B");
-            assertThat(client.metrics().met(Trouble.MASTERDOWN)).isEqualTo(1);
+            assertThat(client.metrics().met(ErrorKind.MASTERDOWN)).isEqualTo(1);
             assertThat(client.metrics().failures()).isZero();
         }
     }
@@ -210,7 +210,7 @@ class MultiNodeRoutingIT {
             var second = client.send("BLPOP", "foo", "1");
             assertThat(await(second).items()).hasSize(2);
             assertThatThrownBy(() -> await(first)).hasMessageContaining("timed out");
-            assertThat(client.metrics().met(Trouble.OVERLOAD)).isPositive();
+            assertThat(client.metrics().met(ErrorKind.OVERLOAD)).isPositive();
         }
     }
 
@@ -245,7 +245,7 @@ class MultiNodeRoutingIT {
             try (var session = await(client.session("foo"))) {
                 assertThat(session.call("WATCH", "foo").text()).isEqualTo(moved);
             }
-            assertThat(client.metrics().met(Trouble.MOVED)).isEqualTo(1);
+            assertThat(client.metrics().met(ErrorKind.MOVED)).isEqualTo(1);
         }
     }
 
@@ -289,7 +289,13 @@ class MultiNodeRoutingIT {
             assertThat(metrics.retries()).isEqualTo(2);
             assertThat(metrics.troubles())
                     .isEqualTo(
-                            Map.of(Trouble.TRYAGAIN, 1L, Trouble.CLUSTERDOWN, 1L, Trouble.ASK, 1L));
+                            Map.of(
+                                    ErrorKind.TRYAGAIN,
+                                    1L,
+                                    ErrorKind.CLUSTERDOWN,
+                                    1L,
+                                    ErrorKind.ASK,
+                                    1L));
             assertThat(metrics.troubledMillis()).isPositive();
         }
         assertThat(commands(a)).containsExactly("ASKING", "SET foo 1");

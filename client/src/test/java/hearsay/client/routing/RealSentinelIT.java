@@ -87,7 +87,7 @@ class RealSentinelIT {
             assertThat(client.call(longTimeout, "SET", "foo", "2").text()).isEqualTo("OK");
             assertThat(client.master()).isNotEqualTo(master);
             assertThat(client.call("GET", "foo").text()).isEqualTo("2");
-            assertThat(client.metrics().met(Trouble.CONNECT)).isPositive();
+            assertThat(client.metrics().met(ErrorKind.CONNECT)).isPositive();
             eventually(() -> {
                 client.call("PUBLISH", "news", "again");
                 return messages.contains("again");

@@ -15,7 +15,7 @@ class MigrateLinkFailureTest {
     private static final int KEY_COUNT = 5;
     private static final int MAX_FAULT_DELAY_MILLIS = 60;
 
-    private enum Trouble {
+    private enum LinkFault {
         CUT,
         CUT_TWICE,
         FROZEN
@@ -27,7 +27,7 @@ class MigrateLinkFailureTest {
         for (int faultDelayMillis = 0;
                 faultDelayMillis < MAX_FAULT_DELAY_MILLIS;
                 faultDelayMillis++)
-            new Trial(fragmentSize, faultDelayMillis, Trouble.CUT).runAndVerify();
+            new Trial(fragmentSize, faultDelayMillis, LinkFault.CUT).runAndVerify();
     }
 
     @ParameterizedTest
@@ -36,7 +36,7 @@ class MigrateLinkFailureTest {
         for (int faultDelayMillis = 0;
                 faultDelayMillis < MAX_FAULT_DELAY_MILLIS;
                 faultDelayMillis++)
-            new Trial(fragmentSize, faultDelayMillis, Trouble.CUT_TWICE).runAndVerify();
+            new Trial(fragmentSize, faultDelayMillis, LinkFault.CUT_TWICE).runAndVerify();
     }
 
     @ParameterizedTest
@@ -45,7 +45,7 @@ class MigrateLinkFailureTest {
         for (int faultDelayMillis = 0;
                 faultDelayMillis < MAX_FAULT_DELAY_MILLIS;
                 faultDelayMillis++)
-            new Trial(fragmentSize, faultDelayMillis, Trouble.FROZEN).runAndVerify();
+            new Trial(fragmentSize, faultDelayMillis, LinkFault.FROZEN).runAndVerify();
     }
 
     /// A single migration, with a fault injected after `faultDelayMillis`.
@@ -57,9 +57,9 @@ class MigrateLinkFailureTest {
         private final TestNetwork.Client client = source.client();
         private final String name;
         private final int faultDelayMillis;
-        private final Trouble faultType;
+        private final LinkFault faultType;
 
-        Trial(int fragmentSize, int faultDelayMillis, Trouble faultType) {
+        Trial(int fragmentSize, int faultDelayMillis, LinkFault faultType) {
             name = faultType + " after " + faultDelayMillis + " ms, pieces of " + fragmentSize;
             this.faultDelayMillis = faultDelayMillis;
             this.faultType = faultType;

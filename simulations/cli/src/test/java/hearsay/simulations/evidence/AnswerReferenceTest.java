@@ -10,7 +10,7 @@ import hearsay.simulations.doubt.Doubt.Level;
 import hearsay.simulations.doubt.StrictLevel;
 import hearsay.simulations.review.verdict.ReviewVerdict;
 import hearsay.simulations.specification.ProtocolCommand;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,7 +124,9 @@ class AnswerReferenceTest {
                 Launcher.commandLine().getSubcommands().values().stream()
                         .map(CommandLine::getCommandSpec)
                         .filter(command -> !command.usageMessage().hidden())
-                        .filter(command -> command.exitCodeOnInvalidInput() == BadStory.EXIT_CODE)
+                        .filter(command ->
+                                command.exitCodeOnInvalidInput()
+                                        == InvalidScenarioException.EXIT_CODE)
                         .map(command -> "`" + command.name() + "`")
                         .distinct()
                         .collect(Collectors.joining(", "));
@@ -134,12 +136,12 @@ class AnswerReferenceTest {
                         "%s, but %s for %s"
                                 .formatted(
                                         CommandFailedException.USAGE,
-                                        BadStory.EXIT_CODE,
+                                        InvalidScenarioException.EXIT_CODE,
                                         exceptions))
                 + row("This directory has no cluster.", CommandFailedException.NO_CLUSTER)
                 + row(
                         "A scenario or a protocol test is invalid, or its run does not fit in the heap.",
-                        BadStory.EXIT_CODE)
+                        InvalidScenarioException.EXIT_CODE)
                 + row(
                         "Output cannot be written, memory has run out elsewhere, or Java cannot start for a command that gives a verdict.",
                         CommandFailedException.INTERNAL_ERROR);

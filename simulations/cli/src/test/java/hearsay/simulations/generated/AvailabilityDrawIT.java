@@ -8,7 +8,7 @@ import hearsay.simulations.check.Reading;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.tiers.ComputeOnly;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +63,7 @@ class AvailabilityDrawIT {
                     ScenarioFile.read(draft.toString(), "drawn.conf", new TreeMap<>(settings));
             return Optional.of(SeedResult.of(ScenarioRun.of(scenario, draft.seed())).toRow())
                     .filter(row -> row.reading(MetricId.AVAILABILITY).hasValue());
-        } catch (BadStory refused) {
+        } catch (InvalidScenarioException refused) {
             return Optional.empty();
         }
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.timeline.Change;
 import hearsay.simulations.timeline.Line;
 import hearsay.simulations.timeline.Timeline;
@@ -73,7 +73,7 @@ class TimelineOracleIT {
                                 ScenarioFile.read(draft.toString(), "drawn.conf", new TreeMap<>()),
                                 seed));
                 done++;
-            } catch (BadStory invalid) {
+            } catch (InvalidScenarioException invalid) {
                 // The generator draws some invalid combinations.
             }
         }

@@ -1,6 +1,6 @@
 package hearsay.simulations.console;
 
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -76,7 +76,7 @@ public final class OwnedFiles {
     public void write(Collection<String> names, FileException.Writing action) throws IOException {
         Optional<String> conflict = findConflict(names);
         if (conflict.isPresent())
-            throw new CommandFailedException(BadStory.EXIT_CODE, conflict.get());
+            throw new CommandFailedException(InvalidScenarioException.EXIT_CODE, conflict.get());
         Map<String, String> checksums = deleteAllExcept(names);
         for (String name : names) checksums.put(name, UNFINISHED);
         writeList(checksums);

@@ -7,7 +7,7 @@ import hearsay.simulations.preload.PreloadedProgram;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.search.DrawnScenarios;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Soak;
@@ -76,7 +76,7 @@ class OracleIT {
                             FIRST_SEED,
                             PreloadedProgram.find(
                                     ExternalTools.requireServer(version).toString())));
-        } catch (BadStory | ServerException e) {
+        } catch (InvalidScenarioException | ServerException e) {
             System.out.println(scenario.name() + " did not run: " + e.getMessage());
             return Optional.empty();
         }

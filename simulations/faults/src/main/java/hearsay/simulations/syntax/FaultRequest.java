@@ -8,7 +8,6 @@ import hearsay.simulations.fault.InvalidFaultException;
 import hearsay.simulations.fault.LiveTargetResolver;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.fault.TargetSelector;
-import hearsay.simulations.story.BadStory;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -93,13 +92,13 @@ public record FaultRequest(
                 throw new InvalidFaultException(prefix, message.substring(prefix.length() + 2));
             throw new InvalidFaultException(
                     keyword.equals(FAILOVER) ? OLD_CONNECTIONS : "fault", message);
-        } catch (BadStory e) {
+        } catch (InvalidScenarioException e) {
             // A misspelt option says more than the error that the right one is missing.
             var error =
-                    e.mistakes().stream()
-                            .filter(mistake -> options.containsKey(mistake.where()))
+                    e.problems().stream()
+                            .filter(problem -> options.containsKey(problem.where()))
                             .findFirst()
-                            .orElse(e.mistakes().getFirst());
+                            .orElse(e.problems().getFirst());
             var missing = Pattern.compile("'(.+)' is missing").matcher(error.text());
             throw missing.matches()
                     ? new InvalidFaultException(

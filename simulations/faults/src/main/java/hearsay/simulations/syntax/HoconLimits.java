@@ -6,7 +6,6 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
-import hearsay.simulations.story.BadStory;
 import hearsay.simulations.text.TextFileReader;
 import hearsay.simulations.text.Typography;
 import java.util.ArrayDeque;
@@ -42,7 +41,7 @@ public final class HoconLimits {
     /// Checks the levels of nesting, which are the open brackets and the dots in a path, and the
     /// length of unquoted text.
     ///
-    /// @throws BadStory if one is beyond its limit
+    /// @throws InvalidScenarioException if one is beyond its limit
     public static void requireParsable(String text, String file) {
         Deque<Integer> openDepths = new ArrayDeque<>(List.of(0));
         int dotCount = 0;
@@ -82,7 +81,7 @@ public final class HoconLimits {
     /// repeat the previous one twice would make a gigabyte.
     ///
     /// @param source has the values of the substitutions
-    /// @throws BadStory if it would be larger than a file may be
+    /// @throws InvalidScenarioException if it would be larger than a file may be
     public static void requireSmallExpansion(Config config, Config source, String file) {
         if (config.isResolved()) return;
         var unused = new HoconLimits(source, file).substitutedLength(render(config.root()), 0);
@@ -137,7 +136,8 @@ public final class HoconLimits {
         return value.render(ConfigRenderOptions.concise());
     }
 
-    private static BadStory error(String file, int line, String text) {
-        return new BadStory(List.of(new BadStory.Mistake(file, line, text)));
+    private static InvalidScenarioException error(String file, int line, String text) {
+        return new InvalidScenarioException(
+                List.of(new InvalidScenarioException.Problem(file, line, text)));
     }
 }

@@ -12,7 +12,6 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOriginFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigValue;
-import hearsay.simulations.story.BadStory;
 import hearsay.simulations.text.ControlCharacters;
 import hearsay.simulations.text.InputException;
 import hearsay.simulations.text.TextFileReader;
@@ -76,7 +75,7 @@ public final class HoconReader {
     /// Parses the text of a file, without resolving its substitutions.
     ///
     /// @throws ConfigException for a syntax error
-    /// @throws BadStory if something cannot be included
+    /// @throws InvalidScenarioException if something cannot be included
     public Config parse(String text, String file) {
         return ConfigFactory.parseString(text, new Includer(Kind.FILE, file, text, 0).options());
     }
@@ -248,11 +247,11 @@ public final class HoconReader {
         }
 
         /// The library does not pass on the line of an include, so this searches for the name.
-        private BadStory error(String name, String reason) {
+        private InvalidScenarioException error(String name, String reason) {
             int line = (int) text.substring(0, text.indexOf('"' + name + '"') + 1).lines().count();
-            return new BadStory(
+            return new InvalidScenarioException(
                     List.of(
-                            new BadStory.Mistake(
+                            new InvalidScenarioException.Problem(
                                     source,
                                     line,
                                     "cannot include '%s': %s".formatted(name, reason))));

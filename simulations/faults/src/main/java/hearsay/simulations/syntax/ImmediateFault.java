@@ -29,8 +29,8 @@ public final class ImmediateFault {
         return KeywordAliases.currentName(keyword);
     }
 
-    /// @throws BadStory if the fault is invalid; each error's `where` is the name of the option, or
-    ///   [#KEYWORD_FIELD]
+    /// @throws InvalidScenarioException if the fault is invalid; each error's `where` is the name
+    ///   of the option, or [#KEYWORD_FIELD]
     public static Fault parse(String keyword, Map<String, String> options) {
         var errors = new ScenarioErrors();
         var origin = ConfigOriginFactory.newSimple(KEYWORD_FIELD);

@@ -1,7 +1,6 @@
 package hearsay.simulations.syntax;
 
 import com.typesafe.config.ConfigOrigin;
-import hearsay.simulations.story.BadStory;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,7 +14,7 @@ public final class ScenarioErrors {
     /// Matches an option in the origin of a value that HOCON has merged from several sources.
     private static final Pattern SETTING = Pattern.compile("(?<=merge of |,)--set [^,:]+");
 
-    private final Set<BadStory.Mistake> errors = new LinkedHashSet<>();
+    private final Set<InvalidScenarioException.Problem> errors = new LinkedHashSet<>();
 
     private boolean isForRealServers;
 
@@ -38,7 +37,8 @@ public final class ScenarioErrors {
                         .toList();
         String where = settings.isEmpty() ? fileName(origin) : String.join(", ", settings);
         int line = settings.isEmpty() ? Math.max(0, origin.lineNumber()) : 0;
-        var error = new BadStory.Mistake(where, line, withoutRepeatedKey(where, text));
+        var error =
+                new InvalidScenarioException.Problem(where, line, withoutRepeatedKey(where, text));
         errors.add(error);
     }
 
@@ -59,9 +59,9 @@ public final class ScenarioErrors {
         return errors.size();
     }
 
-    /// @throws BadStory if any error was collected
+    /// @throws InvalidScenarioException if any error was collected
     public void throwIfAny() {
-        if (!errors.isEmpty()) throw new BadStory(List.copyOf(errors));
+        if (!errors.isEmpty()) throw new InvalidScenarioException(List.copyOf(errors));
     }
 
     /// Removes the key from the start of a message if its option, such as `--set rules`, names it.

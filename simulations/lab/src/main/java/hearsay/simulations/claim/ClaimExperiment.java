@@ -18,7 +18,7 @@ import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -123,7 +123,7 @@ final class ClaimExperiment {
         if (servers.isEmpty()) return runSeeds(RealServers.probeNamed(scenario), label);
         try {
             return runSeeds(RealServers.apply(scenario, servers), label);
-        } catch (BadStory e) {
+        } catch (InvalidScenarioException e) {
             throw new CommandFailedException(e.text());
         } catch (ServerException e) {
             throw new CommandFailedException(String.valueOf(e.getMessage()));

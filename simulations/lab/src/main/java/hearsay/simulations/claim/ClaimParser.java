@@ -7,8 +7,8 @@ import hearsay.simulations.claim.metric.MetricCollector;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.limit.Bound;
 import hearsay.simulations.measure.Measurements;
-import hearsay.simulations.story.BadStory;
 import hearsay.simulations.syntax.HoconReader;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +65,7 @@ final class ClaimParser {
     }
 
     /// @param fileName used in error messages and to derive the claim ID
-    /// @throws BadStory if the file is invalid
+    /// @throws InvalidScenarioException if the file is invalid
     static Claim parse(String text, String fileName) {
         return new ClaimParser(fileName).parse(text);
     }
@@ -112,8 +112,9 @@ final class ClaimParser {
         }
     }
 
-    private BadStory error(int line, String text) {
-        return new BadStory(List.of(new BadStory.Mistake(fileName, line, text)));
+    private InvalidScenarioException error(int line, String text) {
+        return new InvalidScenarioException(
+                List.of(new InvalidScenarioException.Problem(fileName, line, text)));
     }
 
     private Config replaceAliases(Config section) {

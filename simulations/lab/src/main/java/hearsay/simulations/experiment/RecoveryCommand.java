@@ -23,7 +23,7 @@ import hearsay.simulations.run.option.ExperimentOptions;
 import hearsay.simulations.scenario.MemoryEstimate;
 import hearsay.simulations.sim.HeartbeatsOption;
 import hearsay.simulations.sim.ServerOption;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.world.HeartbeatMode;
 import hearsay.simulations.world.WorldPlan;
 import java.io.IOException;
@@ -303,7 +303,7 @@ final class RecoveryCommand implements Callable<Integer> {
                 .map(ServerVersion::withoutImprovements)
                 .orElseThrow(() ->
                         new CommandFailedException(
-                                BadStory.EXIT_CODE,
+                                InvalidScenarioException.EXIT_CODE,
                                 "--version: unknown cluster version '" + name.strip() + "'."));
     }
 
@@ -329,8 +329,9 @@ final class RecoveryCommand implements Callable<Integer> {
     private int maxWorlds() {
         try {
             return MemoryEstimate.forCurrentJvm().maxWorlds("recovery", 2L * masterCount);
-        } catch (BadStory e) {
-            throw new CommandFailedException(BadStory.EXIT_CODE, String.valueOf(e.getMessage()));
+        } catch (InvalidScenarioException e) {
+            throw new CommandFailedException(
+                    InvalidScenarioException.EXIT_CODE, String.valueOf(e.getMessage()));
         }
     }
 }

@@ -9,7 +9,7 @@ import hearsay.simulations.check.MetricId;
 import hearsay.simulations.claim.metric.MetricCollector;
 import hearsay.simulations.claim.metric.RunMetrics;
 import hearsay.simulations.console.CommandFailedException;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -74,18 +74,18 @@ class ClaimCatalogueTest {
         assertThat(ClaimParser.parse(VALID_CLAIM, "R99.conf").verdictText()).isEqualTo("holds");
         assertThatThrownBy(() ->
                         ClaimParser.parse(VALID_CLAIM.replace("answer", "anwser"), "R99.conf"))
-                .isInstanceOf(BadStory.class)
+                .isInstanceOf(InvalidScenarioException.class)
                 .hasMessageContaining("R99.conf: 4: unknown key 'anwser'");
         assertThatThrownBy(
                         () -> ClaimParser.parse(VALID_CLAIM.replace("holds", "true"), "R99.conf"))
-                .isInstanceOf(BadStory.class)
+                .isInstanceOf(InvalidScenarioException.class)
                 .hasMessageContaining("expected holds, holds on a condition, or wrong");
         assertThatThrownBy(() -> ClaimParser.parse(VALID_CLAIM, "draft/lost.conf"))
-                .isInstanceOf(BadStory.class)
+                .isInstanceOf(InvalidScenarioException.class)
                 .hasMessage(
                         "draft/lost.conf: a claim file must be named after its chapter and a number, as in R10.conf");
         assertThatThrownBy(() -> ClaimParser.parse(VALID_CLAIM.replace("> 0", ""), "R99.conf"))
-                .isInstanceOf(BadStory.class)
+                .isInstanceOf(InvalidScenarioException.class)
                 .hasMessageContaining("expected a metric and a bound");
     }
 
@@ -109,15 +109,15 @@ class ClaimCatalogueTest {
     void parser_rejects_unknown_measurement_collector_or_trial() {
         assertThatThrownBy(() ->
                         read(VALID_CLAIM.replace("scenario = kill-master", "measure = fsnyc")))
-                .isInstanceOf(BadStory.class)
+                .isInstanceOf(InvalidScenarioException.class)
                 .hasMessageContaining("'fsnyc' is unknown; expected one of");
         assertThatThrownBy(
                         () -> read(VALID_CLAIM.replace("verdict", "metrics = [spread], verdict")))
-                .isInstanceOf(BadStory.class)
+                .isInstanceOf(InvalidScenarioException.class)
                 .hasMessageContaining("'spread' is unknown; expected one of slot-spread");
         assertThatThrownBy(
                         () -> read(VALID_CLAIM.replace("answer = \"", "answer = \"{calm: outage}")))
-                .isInstanceOf(BadStory.class)
+                .isInstanceOf(InvalidScenarioException.class)
                 .hasMessageContaining("there is no trial 'calm'");
     }
 

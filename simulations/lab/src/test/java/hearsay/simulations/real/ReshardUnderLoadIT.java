@@ -6,9 +6,9 @@ import hearsay.client.connection.ConnectionSettings;
 import hearsay.client.connection.Endpoint;
 import hearsay.client.connection.Reply;
 import hearsay.client.routing.ClusterClient;
+import hearsay.client.routing.ErrorKind;
 import hearsay.client.routing.RetryPolicy;
 import hearsay.client.routing.Subscriber;
-import hearsay.client.routing.Trouble;
 import hearsay.gossip.routing.HashSlot;
 import hearsay.tiers.Eventually;
 import java.nio.charset.StandardCharsets;
@@ -82,8 +82,8 @@ class ReshardUnderLoadIT {
                     .contains("Moving slot 0 from", "Moving slot " + (MOVED_SLOT_COUNT - 1));
             var metrics = client.metrics();
             assertThat(metrics.failures()).as(metrics.toString()).isZero();
-            assertThat(metrics.met(Trouble.ASK)).as(metrics.toString()).isPositive();
-            assertThat(metrics.met(Trouble.MOVED)).as(metrics.toString()).isPositive();
+            assertThat(metrics.met(ErrorKind.ASK)).as(metrics.toString()).isPositive();
+            assertThat(metrics.met(ErrorKind.MOVED)).as(metrics.toString()).isPositive();
             assertThat(client.slots().master(5)).isEqualTo(seeds.get(1));
             Eventually.holds(() -> {
                 client.call("SPUBLISH", channel, "still there");

@@ -14,7 +14,7 @@ import hearsay.simulations.console.TerminalWriter;
 import hearsay.simulations.console.ValueConverter;
 import hearsay.simulations.runtime.SimulationBlockedException;
 import hearsay.simulations.scenario.HeapExhaustedError;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.text.ByteSizes;
 import hearsay.simulations.text.InputException;
 import java.io.IOException;
@@ -155,7 +155,8 @@ public final class CommandLines {
 
     private static CommandFailedException asFailure(OutOfMemoryError e) {
         if (e instanceof HeapExhaustedError)
-            return new CommandFailedException(BadStory.EXIT_CODE, String.valueOf(e.getMessage()));
+            return new CommandFailedException(
+                    InvalidScenarioException.EXIT_CODE, String.valueOf(e.getMessage()));
         // Commands that launch nodes pass HEARSAY_JAVA_OPTS on, and do not use it themselves.
         String variable = System.getProperty("hearsay.options.variable", "_JAVA_OPTIONS");
         long heapBytes = Runtime.getRuntime().maxMemory();
@@ -263,10 +264,12 @@ public final class CommandLines {
         String message = String.valueOf(e.getMessage());
         if (e instanceof CommandFailedException failure) return Optional.of(failure);
         if (e instanceof InputException) return Optional.of(CommandFailedException.usage(message));
-        if (e instanceof BadStory invalid)
-            return Optional.of(new CommandFailedException(BadStory.EXIT_CODE, invalid.text()));
+        if (e instanceof InvalidScenarioException invalid)
+            return Optional.of(
+                    new CommandFailedException(InvalidScenarioException.EXIT_CODE, invalid.text()));
         if (e instanceof SimulationBlockedException || e instanceof ServerException)
-            return Optional.of(new CommandFailedException(BadStory.EXIT_CODE, message));
+            return Optional.of(
+                    new CommandFailedException(InvalidScenarioException.EXIT_CODE, message));
         if (e instanceof IOException || FileException.findIn(e).isPresent())
             return Optional.of(CommandFailedException.ofIo(e));
         return Optional.empty();

@@ -9,7 +9,7 @@ import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioFormatter;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,9 +56,9 @@ public record CampaignSpec(
             } catch (ServerException e) {
                 problem = String.valueOf(e.getMessage());
             }
-            throw new BadStory(
+            throw new InvalidScenarioException(
                     List.of(
-                            new BadStory.Mistake(
+                            new InvalidScenarioException.Problem(
                                     "--server",
                                     0,
                                     "the campaign needs %s at %s or on the PATH, but %s"
@@ -90,7 +90,7 @@ public record CampaignSpec(
 
     /// Returns the scenario, on this machine's copies of the servers.
     ///
-    /// @throws BadStory if one of them is missing
+    /// @throws InvalidScenarioException if one of them is missing
     Scenario toScenario() {
         return RealServers.apply(
                 ScenarioFile.read(

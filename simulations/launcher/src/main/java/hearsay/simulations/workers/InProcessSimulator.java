@@ -22,7 +22,8 @@ public final class InProcessSimulator implements Simulator {
     private final WorldPool pool;
     private final int threads;
 
-    /// @throws BadStory if the scenario does not fit in memory, or a server is missing
+    /// @throws InvalidScenarioException if the scenario does not fit in memory, or a server is
+    ///   missing
     public InProcessSimulator(CampaignSpec spec) {
         Scenario scenario = spec.toScenario();
         threads = WorldPool.maxParallelism(scenario, Math.min(spec.threads(), WorldPool.CORES));

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import hearsay.simulations.runner.SealedTypesModule;
 import hearsay.simulations.runner.SeedResult;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -64,7 +64,7 @@ public final class SeedsCommand implements Callable<Integer> {
                                 .exceptionally(error -> new Failed("" + error.getCause()))
                                 .thenAccept(this::reply);
             }
-        } catch (BadStory e) {
+        } catch (InvalidScenarioException e) {
             reply(new Failed(e.text()));
         }
         return 0;

@@ -4,7 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.Behaviors;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.UncheckedIOException;
 import java.util.function.Supplier;
 
@@ -29,7 +29,7 @@ final class WorkerPool {
             Simulator simulator;
             try {
                 simulator = simulators.get();
-            } catch (BadStory | UncheckedIOException e) {
+            } catch (InvalidScenarioException | UncheckedIOException e) {
                 return fail(host, e, dispatcher);
             }
             context.pipeToSelf(

@@ -5,7 +5,7 @@ import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.launch.LaunchPlan;
 import hearsay.simulations.packets.NetworkPrivileges;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.world.SentinelPlan;
 import hearsay.simulations.world.WorldPlan;
 import java.io.IOException;
@@ -43,7 +43,7 @@ public record ScenarioLauncher(
         List<String> reasons = findObstacles(scenario);
         if (!reasons.isEmpty())
             throw new CommandFailedException(
-                    BadStory.EXIT_CODE,
+                    InvalidScenarioException.EXIT_CODE,
                     """
                     %1$s cannot run on %2$s: %3$s.
                       %4$s sim %1$s   runs it in virtual time\

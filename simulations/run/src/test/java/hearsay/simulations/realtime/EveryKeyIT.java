@@ -20,7 +20,7 @@ import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioFormatter;
 import hearsay.simulations.scenario.ScenarioKeys;
 import hearsay.simulations.scenario.ScenarioRun;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import java.io.IOException;
@@ -177,7 +177,8 @@ class EveryKeyIT {
                 || (server.isPresent() && change.after().world().hasCapacity())
                 || (server.isPresent()
                         && change.key().matches("world.(data.*|heartbeats|rules)"))) {
-            assertThatThrownBy(() -> moved.apply(change.after())).isInstanceOf(BadStory.class);
+            assertThatThrownBy(() -> moved.apply(change.after()))
+                    .isInstanceOf(InvalidScenarioException.class);
             return;
         }
         // A power cut may lose nothing by chance.

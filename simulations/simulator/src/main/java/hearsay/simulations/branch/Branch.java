@@ -7,7 +7,7 @@ import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +31,8 @@ public record Branch(RunResult original, RunResult changed, Duration at, long ha
     ///
     /// @param faults in scenario syntax, such as `crash = 7003, for = 5s`; times are relative to
     ///   the branch point, which is also the default
-    /// @throws BadStory if a fault cannot be parsed, or the scenario is not running at that moment
+    /// @throws InvalidScenarioException if a fault cannot be parsed, or the scenario is not running
+    ///   at that moment
     public static Branch of(Scenario scenario, long seed, Duration at, List<String> faults)
             throws InterruptedException {
         Scenario changed = scenario(scenario, seed, at, faults);
@@ -75,15 +76,15 @@ public record Branch(RunResult original, RunResult changed, Duration at, long ha
     /// Builds the branch's scenario without running it. It has the extra faults, converted to
     /// scenario time, and the seed.
     ///
-    /// @throws BadStory as for [#of]
+    /// @throws InvalidScenarioException as for [#of]
     public static Scenario scenario(
             Scenario scenario, long seed, Duration at, List<String> faults) {
         Duration scenarioStart = ScenarioRun.begin(scenario, seed);
         Duration offset = at.minus(scenarioStart);
         if (offset.isNegative() || offset.compareTo(scenario.duration()) >= 0)
-            throw new BadStory(
+            throw new InvalidScenarioException(
                     List.of(
-                            new BadStory.Mistake(
+                            new InvalidScenarioException.Problem(
                                     "--at",
                                     0,
                                     "%s is not within the scenario; with seed %s it runs from %s to %s of the event log"
@@ -94,17 +95,17 @@ public record Branch(RunResult original, RunResult changed, Duration at, long ha
                                                     Durations.formatExactSeconds(
                                                             scenarioStart.plus(
                                                                     scenario.duration()))))));
-        List<BadStory.Mistake> errors = new ArrayList<>();
+        List<InvalidScenarioException.Problem> errors = new ArrayList<>();
         List<ScheduledFault> extraFaults = new ArrayList<>();
         for (String fault : faults) {
             try {
                 extraFaults.add(
                         ScenarioFile.parseFault(fault, FAULT_SOURCE_NAME, scenario, offset));
-            } catch (BadStory e) {
-                errors.addAll(e.mistakes());
+            } catch (InvalidScenarioException e) {
+                errors.addAll(e.problems());
             }
         }
-        if (!errors.isEmpty()) throw new BadStory(errors);
+        if (!errors.isEmpty()) throw new InvalidScenarioException(errors);
         return scenario.withExtraFaults(extraFaults).withSeed(seed);
     }
 

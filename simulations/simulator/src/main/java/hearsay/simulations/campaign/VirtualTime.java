@@ -47,7 +47,7 @@ public final class VirtualTime {
     ///   path
     /// @throws AssertionError if an invariant is violated, a limit is not met or a run is
     ///   inconclusive; the message has the details and the replay command
-    /// @throws hearsay.simulations.story.BadStory if the scenario is invalid
+    /// @throws hearsay.simulations.syntax.InvalidScenarioException if the scenario is invalid
     public static void check(String scenario, int seeds) {
         checkSeeds(scenario, seeds, null);
     }

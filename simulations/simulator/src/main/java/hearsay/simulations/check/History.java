@@ -1,6 +1,6 @@
 package hearsay.simulations.check;
 
-import hearsay.client.routing.Trouble;
+import hearsay.client.routing.ErrorKind;
 import hearsay.simulations.column.Selection;
 import hearsay.simulations.recovery.Series;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ public final class History {
     /// key. They take about 10 MB.
     private static final int MAX_CACHED = 100_000;
 
-    private final Map<Trouble, Long> handledErrors = new EnumMap<>(Trouble.class);
+    private final Map<ErrorKind, Long> handledErrors = new EnumMap<>(ErrorKind.class);
     private final OperationColumns operations = new OperationColumns();
     private final Set<ClientCall> issuedCalls = EnumSet.noneOf(ClientCall.class);
     private Consumer<Operation> listener = operation -> {};
@@ -289,11 +289,11 @@ public final class History {
     }
 
     /// Adds the errors that a client has handled by itself, which its operations do not show.
-    public void addHandledErrors(Map<Trouble, Long> counts) {
+    public void addHandledErrors(Map<ErrorKind, Long> counts) {
         counts.forEach((kind, count) -> handledErrors.merge(kind, count, Long::sum));
     }
 
-    public long handledErrorCount(Trouble kind) {
+    public long handledErrorCount(ErrorKind kind) {
         return handledErrors.getOrDefault(kind, 0L);
     }
 

@@ -1,6 +1,6 @@
 package hearsay.simulations.metric;
 
-import hearsay.client.routing.Trouble;
+import hearsay.client.routing.ErrorKind;
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
@@ -51,11 +51,11 @@ public final class ClientMetrics {
         if (service.requests().isEmpty()) return List.of();
         List<Metric> metrics = new ClientMetrics(service).metrics();
         if (!world.isCluster()) return metrics;
-        metrics.add(MetricId.MOVED_REPLIES.of(history.handledErrorCount(Trouble.MOVED)));
-        metrics.add(MetricId.ASK_REPLIES.of(history.handledErrorCount(Trouble.ASK)));
-        metrics.add(MetricId.TRYAGAIN_REPLIES.of(history.handledErrorCount(Trouble.TRYAGAIN)));
+        metrics.add(MetricId.MOVED_REPLIES.of(history.handledErrorCount(ErrorKind.MOVED)));
+        metrics.add(MetricId.ASK_REPLIES.of(history.handledErrorCount(ErrorKind.ASK)));
+        metrics.add(MetricId.TRYAGAIN_REPLIES.of(history.handledErrorCount(ErrorKind.TRYAGAIN)));
         metrics.add(
-                MetricId.CLUSTERDOWN_REPLIES.of(history.handledErrorCount(Trouble.CLUSTERDOWN)));
+                MetricId.CLUSTERDOWN_REPLIES.of(history.handledErrorCount(ErrorKind.CLUSTERDOWN)));
         return metrics;
     }
 

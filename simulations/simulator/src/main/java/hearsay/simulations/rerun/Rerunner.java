@@ -10,7 +10,7 @@ import hearsay.simulations.runner.Variant;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.MemoryEstimate;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -131,7 +131,7 @@ public record Rerunner(
             try {
                 scenarios.add(load(settings, trial));
                 trials.add(trial);
-            } catch (BadStory refusal) {
+            } catch (InvalidScenarioException refusal) {
                 // A remedy need not fit this scenario, but a plausible number should.
                 if (trial.purpose() == Trial.Purpose.ASSUMPTION)
                     results.add(refused(trial, refusal));
@@ -148,7 +148,7 @@ public record Rerunner(
             finished =
                     (variants.isEmpty() ? List.<VariantResults>of() : runner.run(variants))
                             .iterator();
-        } catch (OutOfMemoryError | BadStory e) {
+        } catch (OutOfMemoryError | InvalidScenarioException e) {
             // The first runs have their answer, which a second one must not take from them.
             return new SecondRuns(results, trials, "");
         }
@@ -174,7 +174,8 @@ public record Rerunner(
         return new SecondRuns(results, untried, "");
     }
 
-    /// @throws BadStory if the changed scenario is invalid, or too large for the heap
+    /// @throws InvalidScenarioException if the changed scenario is invalid, or too large for the
+    ///   heap
     private Scenario load(Map<String, String> settings, Trial trial) {
         var all = new TreeMap<>(settings);
         all.putAll(trial.settings());
@@ -183,8 +184,8 @@ public record Rerunner(
         return scenario;
     }
 
-    private static SecondRuns.Result refused(Trial trial, BadStory refusal) {
-        String reason = refusal.mistakes().getFirst().text().replaceFirst("\\. .*|\\.$", "");
+    private static SecondRuns.Result refused(Trial trial, InvalidScenarioException refusal) {
+        String reason = refusal.problems().getFirst().text().replaceFirst("\\. .*|\\.$", "");
         String sentence =
                 "With %s, the scenario cannot start: %s."
                         .formatted(Trial.describe(trial.settings()), reason);

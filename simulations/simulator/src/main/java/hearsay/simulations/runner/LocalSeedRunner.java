@@ -4,7 +4,7 @@ import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -26,11 +26,11 @@ public record LocalSeedRunner(LongFunction<RunResult> run) {
 
     /// Runs one seed. If the simulator fails, the verdict is unknown and the other seeds continue.
     ///
-    /// @throws BadStory if the run shows that the user's input is invalid
+    /// @throws InvalidScenarioException if the run shows that the user's input is invalid
     public SeedResult runSeed(long seed) {
         try {
             return SeedResult.of(run.apply(seed));
-        } catch (BadStory invalid) {
+        } catch (InvalidScenarioException invalid) {
             throw invalid;
         } catch (RuntimeException | StackOverflowError | AssertionError e) {
             return failed(seed, e);
@@ -52,7 +52,7 @@ public record LocalSeedRunner(LongFunction<RunResult> run) {
     }
 
     private static String describeFailure(Throwable e) {
-        if (e instanceof ServerException || e instanceof BadStory)
+        if (e instanceof ServerException || e instanceof InvalidScenarioException)
             return String.valueOf(e.getMessage());
         var text = new StringBuilder("the simulator failed: ").append(e);
         StackTraceElement[] stack = e.getStackTrace();

@@ -2,7 +2,7 @@ package hearsay.simulations.runner;
 
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.Schedule;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -52,7 +52,8 @@ public record Sweep(List<Axis> axes, Map<String, String> fixed) {
     ///
     /// @param loader reads the scenario with some settings
     /// @param hasRealServers whether a node runs a real server, in virtual or in real time
-    /// @throws BadStory if the grid is invalid, or a swept value would not reach the runs
+    /// @throws InvalidScenarioException if the grid is invalid, or a swept value would not reach
+    ///   the runs
     public List<Variant> variants(
             Function<SortedMap<String, String>, Scenario> loader,
             SeedRange seeds,
@@ -138,7 +139,8 @@ public record Sweep(List<Axis> axes, Map<String, String> fixed) {
                                 && each.world().allPorts().equals(first.world().allPorts()));
     }
 
-    private static BadStory error(String text) {
-        return new BadStory(List.of(new BadStory.Mistake("--sweep", 0, text)));
+    private static InvalidScenarioException error(String text) {
+        return new InvalidScenarioException(
+                List.of(new InvalidScenarioException.Problem("--sweep", 0, text)));
     }
 }

@@ -9,7 +9,7 @@ import hearsay.simulations.fault.When;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioKeys;
 import hearsay.simulations.scenario.WorldSettings;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.world.ModelledDirectives;
 import hearsay.simulations.world.ObservedNode;
 import hearsay.simulations.world.WorldPlan;
@@ -144,7 +144,7 @@ record SweptSetting(
     private Optional<Scenario> tryLoad(SortedMap<String, String> settings) {
         try {
             return Optional.of(loader.apply(settings));
-        } catch (BadStory invalid) {
+        } catch (InvalidScenarioException invalid) {
             return Optional.empty();
         }
     }

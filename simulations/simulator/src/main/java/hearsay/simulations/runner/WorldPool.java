@@ -39,7 +39,7 @@ public final class WorldPool implements AutoCloseable {
 
     /// Returns how many worlds of a scenario fit in memory at once, up to `maxThreads`.
     ///
-    /// @throws hearsay.simulations.story.BadStory if not even one fits
+    /// @throws hearsay.simulations.syntax.InvalidScenarioException if not even one fits
     public static int maxParallelism(Scenario scenario, int maxThreads) {
         return Math.min(maxThreads, MemoryEstimate.forCurrentJvm().maxWorlds(scenario));
     }

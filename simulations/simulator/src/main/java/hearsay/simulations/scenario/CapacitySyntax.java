@@ -4,8 +4,8 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigUtil;
 import hearsay.node.command.Commands;
 import hearsay.simulations.fault.Quantities;
-import hearsay.simulations.story.BadStory;
 import hearsay.simulations.syntax.HoconReader;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.syntax.ScenarioErrors;
 import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.world.CapacityPlan;
@@ -65,7 +65,7 @@ public final class CapacitySyntax {
             if (!plan.hasCosts() && plan.queueLimit().isPresent())
                 throw new IllegalArgumentException(NO_COSTS);
             return plan;
-        } catch (BadStory e) {
+        } catch (InvalidScenarioException e) {
             throw new IllegalArgumentException("invalid " + e.text(), e);
         } catch (ConfigException e) {
             throw new IllegalArgumentException("invalid " + e.getMessage(), e);

@@ -2,7 +2,7 @@ package hearsay.simulations.scenario;
 
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.fault.When;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.text.ByteSizes;
 import hearsay.simulations.text.Durations;
 import hearsay.simulations.workload.Workload;
@@ -57,7 +57,7 @@ public final class MemoryEstimate {
 
     /// Returns how many worlds of a scenario fit in memory at once.
     ///
-    /// @throws BadStory if not even one fits
+    /// @throws InvalidScenarioException if not even one fits
     public int maxWorlds(Scenario scenario) {
         int byNodes = maxWorlds(scenario.name(), scenario.world().nodeCount());
         Scenario simulated = ScaledScenario.of(scenario).simulated();
@@ -83,7 +83,8 @@ public final class MemoryEstimate {
                         ByteSizes.format(availableBytes),
                         explainScale(scenario),
                         heapOption(HEADROOM * (BASE_BYTES + likelyBytes)));
-        throw new BadStory(List.of(new BadStory.Mistake(scenario.name(), 0, text)));
+        throw new InvalidScenarioException(
+                List.of(new InvalidScenarioException.Problem(scenario.name(), 0, text)));
     }
 
     /// Describes a run that has filled the heap after some time, and extrapolates its need.
@@ -213,7 +214,8 @@ public final class MemoryEstimate {
                         ByteSizes.format(availableBytes),
                         maxNodes(),
                         Math.ceil(requiredBytes / GIGABYTE));
-        throw new BadStory(List.of(new BadStory.Mistake(name, 0, text)));
+        throw new InvalidScenarioException(
+                List.of(new InvalidScenarioException.Problem(name, 0, text)));
     }
 
     /// Returns the node count of the largest world that fits.

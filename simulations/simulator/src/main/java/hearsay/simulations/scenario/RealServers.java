@@ -10,7 +10,7 @@ import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.TargetSelector;
 import hearsay.simulations.status.Observer;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.testbed.RuntimeKind;
 import hearsay.simulations.world.HeartbeatMode;
 import hearsay.simulations.world.WorldPlan;
@@ -38,7 +38,8 @@ public final class RealServers {
     /// program of a version to which the scenario upgrades is kept for that.
     ///
     /// @param programs an empty one stands for the model
-    /// @throws BadStory listing everything in the scenario that real servers cannot do
+    /// @throws InvalidScenarioException listing everything in the scenario that real servers cannot
+    ///   do
     public static Scenario apply(Scenario modelled, List<Optional<ServerProgram>> programs) {
         Scenario scenario =
                 programs.stream().anyMatch(Optional::isPresent)
@@ -91,7 +92,7 @@ public final class RealServers {
     /// Executes the programs that a scenario names, to check that they suit it.
     ///
     /// @return the same scenario
-    /// @throws BadStory if one does not
+    /// @throws InvalidScenarioException if one does not
     public static Scenario probeNamed(Scenario scenario) {
         var servers = ServerPlan.MODEL.withNamed(scenario.world().servers().named());
         var problems = new ArrayList<String>();
@@ -110,7 +111,8 @@ public final class RealServers {
     /// Returns the scenario with the programs that its nodes and restarts name with `server`. They
     /// are not executed.
     ///
-    /// @throws BadStory if one is missing, or if the scenario cannot run on real servers
+    /// @throws InvalidScenarioException if one is missing, or if the scenario cannot run on real
+    ///   servers
     static Scenario findNamed(Scenario scenario, String file) {
         var names = new TreeSet<String>();
         for (var node : scenario.world().observedNodes())
@@ -190,10 +192,10 @@ public final class RealServers {
 
     private static void throwIfAny(String source, List<String> problems) {
         if (!problems.isEmpty())
-            throw new BadStory(
+            throw new InvalidScenarioException(
                     problems.stream()
                             .distinct()
-                            .map(text -> new BadStory.Mistake(source, 0, text))
+                            .map(text -> new InvalidScenarioException.Problem(source, 0, text))
                             .toList());
     }
 

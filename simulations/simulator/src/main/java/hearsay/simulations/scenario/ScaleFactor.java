@@ -4,7 +4,7 @@ import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.metric.ScaledMetrics;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.workload.Workload;
 import hearsay.simulations.world.WorldPlan;
 import java.util.List;
@@ -40,7 +40,7 @@ final class ScaleFactor {
 
     private ScaleFactor() {}
 
-    /// @throws BadStory if the scenario states a scale that it cannot have
+    /// @throws InvalidScenarioException if the scenario states a scale that it cannot have
     static int of(Scenario scenario) {
         Optional<Integer> stated = scenario.world().platform().capacity().scale();
         Optional<String> obstacle = findObstacle(scenario);
@@ -53,9 +53,9 @@ final class ScaleFactor {
                 obstacle.orElseGet(() ->
                         "a scale above %s leaves too few requests or connections"
                                 .formatted(largest(scenario)));
-        throw new BadStory(
+        throw new InvalidScenarioException(
                 List.of(
-                        new BadStory.Mistake(
+                        new InvalidScenarioException.Problem(
                                 scenario.name(),
                                 0,
                                 "capacity.scale is %s, but %s; expected auto or 1"

@@ -9,7 +9,7 @@ import hearsay.simulations.fault.When;
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.status.Observer;
 import hearsay.simulations.step.Step;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.syntax.SpellingSuggester;
 import hearsay.simulations.workload.Program;
 import hearsay.simulations.workload.Sandbox;
@@ -384,16 +384,17 @@ public record Scenario(
                 .anyMatch(each -> each.when() instanceof When.On on && on.isMessage());
     }
 
-    /// @throws BadStory if the scenario reads or holds messages that fast heartbeats do not send
+    /// @throws InvalidScenarioException if the scenario reads or holds messages that fast
+    ///   heartbeats do not send
     public void requireObservableMessages() {
         if (world.heartbeatMode() == HeartbeatMode.FAST
                 && (!expectations.findUnobservable(world, Observer.MODEL).isEmpty()
                         || waitsForMessages()
                         || allFaults()
                                 .anyMatch(each -> each.fault() instanceof Fault.HoldMessages)))
-            throw new BadStory(
+            throw new InvalidScenarioException(
                     List.of(
-                            new BadStory.Mistake(
+                            new InvalidScenarioException.Problem(
                                     name,
                                     0,
                                     "single messages cannot be read or held with fast heartbeats; expected heartbeats = exact")));

@@ -3,7 +3,7 @@ package hearsay.simulations.scenario;
 import static hearsay.simulations.scenario.BuiltInSources.DIRECTORY;
 import static hearsay.simulations.scenario.BuiltInSources.SUFFIX;
 
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.syntax.SpellingSuggester;
 import hearsay.simulations.text.InputException;
 import hearsay.simulations.text.TextFileReader;
@@ -79,7 +79,7 @@ public final class ScenarioCatalogue {
 
     /// Loads a built-in scenario with its default parameters.
     ///
-    /// @throws BadStory if no scenario has that name
+    /// @throws InvalidScenarioException if no scenario has that name
     public static Scenario scenario(String name) {
         return scenario(name, new TreeMap<>());
     }
@@ -87,14 +87,14 @@ public final class ScenarioCatalogue {
     /// Loads a built-in scenario with the given parameter values.
     ///
     /// @param settings parameter values by name
-    /// @throws BadStory if no scenario has that name, or a setting is invalid
+    /// @throws InvalidScenarioException if no scenario has that name, or a setting is invalid
     public static Scenario scenario(String name, SortedMap<String, String> settings) {
         return ScenarioFile.read(readSource(name), name + SUFFIX, settings);
     }
 
     /// Returns the source text of a built-in scenario.
     ///
-    /// @throws BadStory if no scenario has that name
+    /// @throws InvalidScenarioException if no scenario has that name
     public static String readSource(String name) {
         var source = BuiltInSources.find(name);
         if (source.isPresent()) return source.get();
@@ -106,9 +106,9 @@ public final class ScenarioCatalogue {
                 knownBugNames().contains(KNOWN_BUG_PREFIX + name)
                         ? "'" + KNOWN_BUG_PREFIX + name + "'"
                         : SpellingSuggester.formatChoices(name, candidates);
-        throw new BadStory(
+        throw new InvalidScenarioException(
                 List.of(
-                        new BadStory.Mistake(
+                        new InvalidScenarioException.Problem(
                                 name,
                                 0,
                                 "there is neither a scenario nor a file of that name; expected "
@@ -119,7 +119,7 @@ public final class ScenarioCatalogue {
     /// names. The argument denotes a file if it contains a dot or a slash, or if it is not a
     /// built-in name and such a file exists.
     ///
-    /// @throws BadStory if the scenario is missing or invalid
+    /// @throws InvalidScenarioException if the scenario is missing or invalid
     public static Scenario find(String nameOrFile, SortedMap<String, String> settings) {
         return find(nameOrFile, settings, false);
     }
@@ -143,13 +143,18 @@ public final class ScenarioCatalogue {
             String nameOrFile, SortedMap<String, String> settings, ReadOptions options) {
         if (!isFile(nameOrFile)) return scenario(nameOrFile, settings);
         if (!Files.exists(Path.of(nameOrFile)) || Files.isDirectory(Path.of(nameOrFile)))
-            throw new BadStory(
-                    List.of(new BadStory.Mistake(nameOrFile, 0, unreadableReason(nameOrFile))));
+            throw new InvalidScenarioException(
+                    List.of(
+                            new InvalidScenarioException.Problem(
+                                    nameOrFile, 0, unreadableReason(nameOrFile))));
         try {
             return ScenarioFile.read(
                     TextFileReader.readHocon(Path.of(nameOrFile)), nameOrFile, settings, options);
         } catch (InputException e) {
-            throw new BadStory(List.of(new BadStory.Mistake(nameOrFile, e.line(), e.reason())));
+            throw new InvalidScenarioException(
+                    List.of(
+                            new InvalidScenarioException.Problem(
+                                    nameOrFile, e.line(), e.reason())));
         }
     }
 

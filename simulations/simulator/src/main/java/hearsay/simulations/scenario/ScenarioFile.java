@@ -16,9 +16,9 @@ import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.step.Step;
-import hearsay.simulations.story.BadStory;
 import hearsay.simulations.syntax.HoconLimits;
 import hearsay.simulations.syntax.HoconReader;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.syntax.KeywordAliases;
 import hearsay.simulations.syntax.ScenarioErrors;
 import hearsay.simulations.syntax.ScenarioSection;
@@ -64,7 +64,7 @@ import org.jspecify.annotations.Nullable;
 /// Parsing executes nothing: it only locates the servers that a scenario names. See
 /// [RealServers#probeNamed].
 ///
-/// All errors are reported together in one [BadStory], unless one hides another.
+/// All errors are reported together in one [InvalidScenarioException], unless one hides another.
 public final class ScenarioFile {
 
     private static final Pattern SUBSTITUTION = Pattern.compile("\\$\\{\\??([^}]+)}");
@@ -99,7 +99,7 @@ public final class ScenarioFile {
     ///
     /// @param file the file name for messages; also determines the scenario's name
     /// @param settings parameters from the command line, by name
-    /// @throws BadStory with all errors found
+    /// @throws InvalidScenarioException with all errors found
     public static Scenario read(String text, String file, SortedMap<String, String> settings) {
         return read(text, file, settings, false);
     }
@@ -128,11 +128,12 @@ public final class ScenarioFile {
         var hocon = new HoconReader(options.fileCheck(), this::lint);
         try {
             return read(text, settings, hocon);
-        } catch (BadStory e) {
+        } catch (InvalidScenarioException e) {
             // A missing include may be the cause of the errors.
-            List<BadStory.Mistake> all = new ArrayList<>(e.mistakes());
-            hocon.warnings().forEach(each -> all.add(new BadStory.Mistake(file, 0, each)));
-            throw new BadStory(all.stream().distinct().toList());
+            List<InvalidScenarioException.Problem> all = new ArrayList<>(e.problems());
+            hocon.warnings()
+                    .forEach(each -> all.add(new InvalidScenarioException.Problem(file, 0, each)));
+            throw new InvalidScenarioException(all.stream().distinct().toList());
         }
     }
 
@@ -311,16 +312,17 @@ public final class ScenarioFile {
     ///
     /// @param sourceName the name of the input in messages
     /// @param offset the time since the start of the scenario
-    /// @throws BadStory with all errors found
+    /// @throws InvalidScenarioException with all errors found
     public static ScheduledFault parseFault(
             String text, String sourceName, Scenario scenario, Duration offset) {
         Optional<String> error = FaultArgumentValidator.validate(text);
         if (error.isPresent())
-            throw new BadStory(List.of(new BadStory.Mistake(sourceName, 0, error.get())));
+            throw new InvalidScenarioException(
+                    List.of(new InvalidScenarioException.Problem(sourceName, 0, error.get())));
         try {
             return new ScenarioFile(sourceName, sourceName, ReadOptions.of(false))
                     .parseFault(text, scenario, offset);
-        } catch (BadStory e) {
+        } catch (InvalidScenarioException e) {
             throw e.withoutLines();
         }
     }
@@ -482,13 +484,13 @@ public final class ScenarioFile {
         return invariants;
     }
 
-    private BadStory syntaxError(ConfigException e) {
+    private InvalidScenarioException syntaxError(ConfigException e) {
         // The library's own message talks about HOCON and advises renaming the file.
         errors.add(
                 originOf(e),
                 "syntax error; expected key = value, with entries separated by commas or new lines");
         errors.throwIfAny();
-        return new BadStory(List.of());
+        return new InvalidScenarioException(List.of());
     }
 
     private ConfigOrigin originOf(ConfigException e) {

@@ -169,7 +169,7 @@ public final class ScenarioRun {
 
     /// Runs a scenario to completion on the calling thread.
     ///
-    /// @throws BadStory if there is not enough memory for its world
+    /// @throws InvalidScenarioException if there is not enough memory for its world
     public static RunResult of(Scenario scenario, long seed) {
         return of(scenario, seed, ProcessBehavior.DEFAULT);
     }

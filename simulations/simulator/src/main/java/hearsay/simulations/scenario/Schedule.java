@@ -4,7 +4,7 @@ import hearsay.simulations.fault.ArgumentChecks;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.nemesis.FaultScheduler;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.world.WorldAge;
 import java.time.Duration;
@@ -57,14 +57,14 @@ public record Schedule(
         return lines;
     }
 
-    /// @throws BadStory if the scenario stands for several cases
+    /// @throws InvalidScenarioException if the scenario stands for several cases
     public void requireOneCase() {
         if (cases.isEmpty()) return;
         String text =
                 "this runs one scenario, but the target has %s cases. Choose one, as with --set \"each=%s\", or try all with sim, run or Experiment.of";
-        throw new BadStory(
+        throw new InvalidScenarioException(
                 List.of(
-                        new BadStory.Mistake(
+                        new InvalidScenarioException.Problem(
                                 EACH, 0, text.formatted(cases.size(), cases.getFirst()))));
     }
 

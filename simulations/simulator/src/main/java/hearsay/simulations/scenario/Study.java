@@ -7,7 +7,7 @@ import hearsay.simulations.fault.TargetSelector;
 import hearsay.simulations.fault.When;
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Limit;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.world.ObservedNode;
 import java.time.Duration;
@@ -149,9 +149,9 @@ public enum Study {
                         .toList();
         if (fitting.size() == study.faults().size()) return study;
         if (fitting.isEmpty())
-            throw new BadStory(
+            throw new InvalidScenarioException(
                     List.of(
-                            new BadStory.Mistake(
+                            new InvalidScenarioException.Problem(
                                     "--set lasts",
                                     0,
                                     "the run would end before the first fault; expected a longer time")));

@@ -6,7 +6,7 @@ import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.Study;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +59,7 @@ public final class CriteriaOptions {
                     "The runs that must be conclusive (default: all in check protocol, otherwise any).")
     private Optional<String> conclusive = Optional.empty();
 
-    /// @throws BadStory if an option is invalid
+    /// @throws InvalidScenarioException if an option is invalid
     public Criteria criteria() {
         return new Criteria(
                 parse("--limit", () -> limits.stream().map(Limit::parse).toList()),
@@ -96,8 +96,10 @@ public final class CriteriaOptions {
         try {
             return parser.get();
         } catch (IllegalArgumentException e) {
-            throw new BadStory(
-                    List.of(new BadStory.Mistake(option, 0, String.valueOf(e.getMessage()))));
+            throw new InvalidScenarioException(
+                    List.of(
+                            new InvalidScenarioException.Problem(
+                                    option, 0, String.valueOf(e.getMessage()))));
         }
     }
 }

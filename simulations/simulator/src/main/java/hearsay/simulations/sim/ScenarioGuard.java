@@ -6,7 +6,7 @@ import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.scenario.ReadOptions;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.world.WorldPlan;
 import java.io.File;
 import java.io.IOException;
@@ -48,7 +48,7 @@ public final class ScenarioGuard {
     /// Returns a scenario that may be run. Nothing that it names has been executed yet.
     ///
     /// @param settings those of the command line. The user has named what they name
-    /// @throws BadStory if it is invalid, or uses something that the mode forbids
+    /// @throws InvalidScenarioException if it is invalid, or uses something that the mode forbids
     public Scenario read(
             String nameOrFile, SortedMap<String, String> settings, boolean isForRealServers) {
         var options =
@@ -59,8 +59,10 @@ public final class ScenarioGuard {
             checkServers(nameOrFile, settings, scenario);
             scenario.fix().ifPresent(fix -> checkServers(nameOrFile, settings, fix.scenario()));
         } catch (IllegalArgumentException e) {
-            throw new BadStory(
-                    List.of(new BadStory.Mistake(nameOrFile, 0, String.valueOf(e.getMessage()))));
+            throw new InvalidScenarioException(
+                    List.of(
+                            new InvalidScenarioException.Problem(
+                                    nameOrFile, 0, String.valueOf(e.getMessage()))));
         }
         return scenario;
     }

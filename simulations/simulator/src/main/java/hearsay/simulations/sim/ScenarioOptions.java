@@ -5,7 +5,7 @@ import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.scenario.Fix;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ final class ScenarioOptions {
         guard = servers.newGuard(mode, messages);
     }
 
-    /// @throws BadStory listing all errors in the scenario
+    /// @throws InvalidScenarioException listing all errors in the scenario
     Scenario loadScenario(String nameOrFile) {
         return loadScenario(nameOrFile, settings());
     }
@@ -133,19 +133,21 @@ final class ScenarioOptions {
     }
 
     private List<String> enabledInvariants(Scenario scenario) {
-        List<BadStory.Mistake> errors = new ArrayList<>();
+        List<InvalidScenarioException.Problem> errors = new ArrayList<>();
         List<String> invariants = new ArrayList<>();
         for (var entry : invariantOverrides.entrySet()) {
             Scenario.validateInvariantName(entry.getKey())
-                    .ifPresent(text -> errors.add(new BadStory.Mistake("--invariant", 0, text)));
+                    .ifPresent(text ->
+                            errors.add(
+                                    new InvalidScenarioException.Problem("--invariant", 0, text)));
             if (!entry.getValue().equals("on") && !entry.getValue().equals("off"))
                 errors.add(
-                        new BadStory.Mistake(
+                        new InvalidScenarioException.Problem(
                                 "--invariant " + entry.getKey(),
                                 0,
                                 "'" + entry.getValue() + "' is neither on nor off"));
         }
-        if (!errors.isEmpty()) throw new BadStory(errors);
+        if (!errors.isEmpty()) throw new InvalidScenarioException(errors);
         for (String invariant : Scenario.allInvariants()) {
             String state = invariantOverrides.get(invariant);
             boolean applies =

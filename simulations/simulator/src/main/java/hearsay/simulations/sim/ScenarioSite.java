@@ -11,7 +11,7 @@ import hearsay.simulations.page.RunData;
 import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioRun;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.web.FormData;
 import hearsay.simulations.web.HttpResponse;
 import hearsay.simulations.web.PageServer;
@@ -116,7 +116,7 @@ final class ScenarioSite implements AutoCloseable {
                             : ProgramName.NAME + " sim what-if.conf";
             int number = addPage(BranchData.of(branch, List.of(fault), commandLine));
             return HttpResponse.json("{\"see\":\"/?branch=" + number + "\"}");
-        } catch (BadStory e) {
+        } catch (InvalidScenarioException e) {
             throw new IllegalArgumentException(e.text(), e);
         }
     }

@@ -5,7 +5,7 @@ import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.preload.LocalServerFinder;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ public final class ServerOption {
 
     /// Returns the programs, of which an empty one is the model; none if the option was not given.
     ///
-    /// @throws BadStory if a program is unsuitable
+    /// @throws InvalidScenarioException if a program is unsuitable
     public synchronized List<Optional<ServerProgram>> programs() {
         if (programs == null) programs = names.stream().map(ServerOption::find).toList();
         return programs;
@@ -54,7 +54,7 @@ public final class ServerOption {
 
     /// Returns the scenario on the requested servers, or unchanged if the option was not given.
     ///
-    /// @throws BadStory if a program or the scenario is unsuitable
+    /// @throws InvalidScenarioException if a program or the scenario is unsuitable
     public Scenario applyTo(Scenario scenario) {
         return RealServers.apply(scenario, programs());
     }
@@ -66,7 +66,7 @@ public final class ServerOption {
 
     /// Returns the program of a name; empty for the model.
     ///
-    /// @throws BadStory if it is unsuitable
+    /// @throws InvalidScenarioException if it is unsuitable
     public static Optional<ServerProgram> find(String name) {
         if (name.equals(MODEL)) return Optional.empty();
         try {
@@ -75,8 +75,10 @@ public final class ServerOption {
             Approvals.ofUser().add(Approvals.keyOfProgram(program.path()));
             return Optional.of(program);
         } catch (ServerException e) {
-            throw new BadStory(
-                    List.of(new BadStory.Mistake("--server", 0, String.valueOf(e.getMessage()))));
+            throw new InvalidScenarioException(
+                    List.of(
+                            new InvalidScenarioException.Problem(
+                                    "--server", 0, String.valueOf(e.getMessage()))));
         }
     }
 }

@@ -9,7 +9,7 @@ import hearsay.simulations.report.OutputDirectory;
 import hearsay.simulations.report.SweepReport;
 import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.Variant;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.world.WorldPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -39,7 +39,8 @@ public record SweepRun(
         if (directory.isPresent()) {
             Optional<String> conflict = OutputDirectory.findSummaryConflict(directory.get());
             if (conflict.isPresent())
-                throw new CommandFailedException(BadStory.EXIT_CODE, conflict.get());
+                throw new CommandFailedException(
+                        InvalidScenarioException.EXIT_CODE, conflict.get());
         }
         Results results =
                 runner.run(

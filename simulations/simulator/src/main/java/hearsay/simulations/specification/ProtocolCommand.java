@@ -19,7 +19,7 @@ import hearsay.simulations.sim.CriteriaOptions;
 import hearsay.simulations.sim.ScenarioGuard;
 import hearsay.simulations.sim.SeedProgressBar;
 import hearsay.simulations.sim.SeedsOption;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.world.RulesPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -160,9 +160,9 @@ public final class ProtocolCommand implements Callable<Integer> {
             List<ProtocolTest> tests =
                     ProtocolTest.load(names, name -> guard.read(name, values, areAllReal));
             return finish(runAll(tests, servers, out), out);
-        } catch (BadStory e) {
+        } catch (InvalidScenarioException e) {
             spec.commandLine().getErr().println(e.text());
-            return BadStory.EXIT_CODE;
+            return InvalidScenarioException.EXIT_CODE;
         } finally {
             out.flush();
         }
@@ -196,10 +196,10 @@ public final class ProtocolCommand implements Callable<Integer> {
         return 0;
     }
 
-    /// @throws BadStory naming each test that one of the servers cannot run
+    /// @throws InvalidScenarioException naming each test that one of the servers cannot run
     private List<RuleRuns> plan(List<ProtocolTest> tests, List<ServerColumn> servers) {
         List<RuleRuns> runs = new ArrayList<>();
-        List<BadStory.Mistake> mistakes = new ArrayList<>();
+        List<InvalidScenarioException.Problem> mistakes = new ArrayList<>();
         for (ProtocolTest test : tests) {
             SeedRange range =
                     seeds.toRange(firstSeed != null ? firstSeed : test.scenario().seed().orElse(1));
@@ -207,12 +207,14 @@ public final class ProtocolCommand implements Callable<Integer> {
             try {
                 for (ServerColumn server : servers)
                     runs.add(server.plan(scenario, range, report.isRequested()));
-            } catch (BadStory e) {
-                for (var mistake : e.mistakes())
-                    mistakes.add(new BadStory.Mistake(test.name(), 0, mistake.toString()));
+            } catch (InvalidScenarioException e) {
+                for (var problem : e.problems())
+                    mistakes.add(
+                            new InvalidScenarioException.Problem(
+                                    test.name(), 0, problem.toString()));
             }
         }
-        if (!mistakes.isEmpty()) throw new BadStory(mistakes);
+        if (!mistakes.isEmpty()) throw new InvalidScenarioException(mistakes);
         return runs;
     }
 

@@ -4,7 +4,7 @@ import hearsay.simulations.scenario.ReadOptions;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.step.Step;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.syntax.SpellingSuggester;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
@@ -47,7 +47,7 @@ public record ProtocolTest(String name, Scenario scenario) {
     ///
     /// @param arguments files, directories, and sections or tests of the specification; none for
     ///   all of that
-    /// @throws BadStory with the errors of all tests
+    /// @throws InvalidScenarioException with the errors of all tests
     public static List<ProtocolTest> load(
             List<String> arguments, SortedMap<String, String> settings, boolean isForRealServers)
             throws IOException {
@@ -63,7 +63,7 @@ public record ProtocolTest(String name, Scenario scenario) {
                         arguments.isEmpty() ? ScenarioCatalogue.protocolNames() : List.of());
         for (String argument : arguments) names.addAll(expand(argument));
         List<ProtocolTest> tests = new ArrayList<>();
-        List<BadStory.Mistake> errors = new ArrayList<>();
+        List<InvalidScenarioException.Problem> errors = new ArrayList<>();
         for (String name : names) {
             try {
                 Scenario scenario = reader.apply(name);
@@ -74,11 +74,11 @@ public record ProtocolTest(String name, Scenario scenario) {
                             "tests nothing; expected steps with an expect, a never or a reply, or with an invariant that is switched on");
 
                 tests.add(new ProtocolTest(name, scenario));
-            } catch (BadStory e) {
-                errors.addAll(e.mistakes());
+            } catch (InvalidScenarioException e) {
+                errors.addAll(e.problems());
             }
         }
-        if (!errors.isEmpty()) throw new BadStory(errors);
+        if (!errors.isEmpty()) throw new InvalidScenarioException(errors);
         return tests;
     }
 
@@ -124,7 +124,8 @@ public record ProtocolTest(String name, Scenario scenario) {
         return names;
     }
 
-    private static BadStory error(String where, String text) {
-        return new BadStory(List.of(new BadStory.Mistake(where, 0, text)));
+    private static InvalidScenarioException error(String where, String text) {
+        return new InvalidScenarioException(
+                List.of(new InvalidScenarioException.Problem(where, 0, text)));
     }
 }

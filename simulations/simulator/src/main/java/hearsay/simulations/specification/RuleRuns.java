@@ -50,7 +50,8 @@ public final class RuleRuns {
     /// The records of the first seed if it did not pass. Other seeds are run again when needed.
     private volatile @Nullable RunEvidence firstEvidence;
 
-    /// @throws hearsay.simulations.story.BadStory if the test cannot run on the server
+    /// @throws hearsay.simulations.syntax.InvalidScenarioException if the test cannot run on the
+    ///   server
     public RuleRuns(Scenario test, TestedServer server, SeedRange seeds, boolean needsDiagram) {
         unmet =
                 test.expectations().requirements().stream()

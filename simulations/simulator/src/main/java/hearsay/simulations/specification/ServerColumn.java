@@ -2,7 +2,7 @@ package hearsay.simulations.specification;
 
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -22,7 +22,7 @@ record ServerColumn(String argument, TestedServer server, String label, boolean 
 
     /// Returns the columns, beginning with that of the baseline.
     ///
-    /// @throws BadStory if an argument is invalid
+    /// @throws InvalidScenarioException if an argument is invalid
     static List<ServerColumn> parseAll(Optional<String> baseline, List<String> arguments) {
         List<ServerColumn> columns = new ArrayList<>();
         baseline.ifPresent(argument -> columns.add(parse(argument, true)));
@@ -54,11 +54,13 @@ record ServerColumn(String argument, TestedServer server, String label, boolean 
             String label = isSplit && parts.group(1) != null ? parts.group(1) : server.label();
             return new ServerColumn(
                     argument, server, isBaseline ? label + " (baseline)" : label, isBaseline);
-        } catch (BadStory e) {
+        } catch (InvalidScenarioException e) {
             if (!isBaseline) throw e;
-            throw new BadStory(
-                    e.mistakes().stream()
-                            .map(each -> new BadStory.Mistake("--baseline", 0, each.text()))
+            throw new InvalidScenarioException(
+                    e.problems().stream()
+                            .map(each ->
+                                    new InvalidScenarioException.Problem(
+                                            "--baseline", 0, each.text()))
                             .toList());
         }
     }
@@ -66,7 +68,7 @@ record ServerColumn(String argument, TestedServer server, String label, boolean 
     /// Plans the runs of a test. A user's rules are the change under test, so a baseline keeps
     /// Redis'.
     ///
-    /// @throws BadStory if the test cannot run on the server
+    /// @throws InvalidScenarioException if the test cannot run on the server
     RuleRuns plan(Scenario test, SeedRange seeds, boolean needsDiagram) {
         if (!isBaseline) return new RuleRuns(test, server, seeds, needsDiagram);
         Scenario stock = test.withWorld(test.world().withRules(Optional.empty()));

@@ -11,7 +11,7 @@ import hearsay.simulations.preload.PreloadedProgram;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.sim.ServerOption;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ public record TestedServer(
     /// A test of a server's endless loop should fail soon.
     private static final Duration TURN_TIMEOUT = Duration.ofSeconds(10);
 
-    /// @throws BadStory if the name is neither a version nor a suitable program
+    /// @throws InvalidScenarioException if the name is neither a version nor a suitable program
     public static TestedServer find(String name) {
         Optional<ServerVersion> version = ServerVersion.fromId(name);
         return new TestedServer(
@@ -44,12 +44,12 @@ public record TestedServer(
 
     /// Returns the same program, taken for the release with this number.
     ///
-    /// @throws BadStory if the number is invalid, or if this is the model
+    /// @throws InvalidScenarioException if the number is invalid, or if this is the model
     TestedServer asRelease(String number) {
         if (program.isEmpty() || !number.matches("\\d{1,3}(\\.\\d{1,3}){2}"))
-            throw new BadStory(
+            throw new InvalidScenarioException(
                     List.of(
-                            new BadStory.Mistake(
+                            new InvalidScenarioException.Problem(
                                     "--server",
                                     0,
                                     "'%s@%s' is invalid; expected a real server and three numbers, as in src/valkey-server@9.1.0"
@@ -74,7 +74,7 @@ public record TestedServer(
                 : version.map(each -> "model of " + each).orElse("model");
     }
 
-    /// @throws BadStory if the scenario cannot run on it
+    /// @throws InvalidScenarioException if the scenario cannot run on it
     Scenario apply(Scenario scenario) {
         if (program.isPresent()) return RealServers.apply(scenario, List.of(program));
         var world = scenario.world().withDirective(VERSION_DIRECTIVE, modelFor(scenario).id());

@@ -1,7 +1,7 @@
 package hearsay.simulations.usercode;
 
 import hearsay.simulations.runtime.StuckWorkerDetector;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.File;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -25,16 +25,19 @@ public final class UserClasses {
     /// that it starts.
     ///
     /// @param classPath directories and jars, separated by the system's path separator
-    /// @throws BadStory if one of them does not exist
+    /// @throws InvalidScenarioException if one of them does not exist
     public static void install(String classPath) {
         List<URL> urls = new ArrayList<>();
-        List<BadStory.Mistake> errors = new ArrayList<>();
+        List<InvalidScenarioException.Problem> errors = new ArrayList<>();
         for (String entry : classPath.split(File.pathSeparator)) {
             Path path = Path.of(entry);
             if (Files.exists(path)) urls.add(toUrl(path));
-            else errors.add(new BadStory.Mistake("--class-path", 0, "there is no " + entry));
+            else
+                errors.add(
+                        new InvalidScenarioException.Problem(
+                                "--class-path", 0, "there is no " + entry));
         }
-        if (!errors.isEmpty()) throw new BadStory(errors);
+        if (!errors.isEmpty()) throw new InvalidScenarioException(errors);
         var loader =
                 new UserClassLoader(urls.toArray(URL[]::new), UserClasses.class.getClassLoader());
         Thread.currentThread().setContextClassLoader(loader);
@@ -49,7 +52,7 @@ public final class UserClasses {
                         detector.poll()
                                 .ifPresent(blocked -> {
                                     System.err.println(blocked.getMessage());
-                                    Runtime.getRuntime().exit(BadStory.EXIT_CODE);
+                                    Runtime.getRuntime().exit(InvalidScenarioException.EXIT_CODE);
                                 });
         var unused =
                 Executors.newSingleThreadScheduledExecutor(

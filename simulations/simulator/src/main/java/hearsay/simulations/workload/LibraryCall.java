@@ -6,7 +6,7 @@ import hearsay.client.connection.ConnectionFailure;
 import hearsay.client.connection.Endpoint;
 import hearsay.client.connection.Loop;
 import hearsay.client.connection.Reply;
-import hearsay.client.routing.Trouble;
+import hearsay.client.routing.ErrorKind;
 import hearsay.gossip.routing.HashSlot;
 import hearsay.simulations.check.Attempts;
 import hearsay.simulations.check.RequestFailure;
@@ -187,7 +187,7 @@ final class LibraryCall implements Answer {
         switch (error.code()) {
             case "MOVED", "ASK" -> redirect(from.endpoint(), error);
             case "CLUSTERDOWN", "TRYAGAIN" -> {
-                context.count(Trouble.valueOf(error.code()));
+                context.count(ErrorKind.valueOf(error.code()));
                 if (context.library().isRedisPy()) masters.onError();
                 if (context.library() == Library.IOREDIS && masters.isCluster())
                     rerouteLater(RequestFailure.of(error));
@@ -210,7 +210,7 @@ final class LibraryCall implements Answer {
     }
 
     private void redirect(Endpoint from, Reply.Failure error) {
-        context.count(Trouble.valueOf(error.code()));
+        context.count(ErrorKind.valueOf(error.code()));
         var target = masters.isCluster() ? parseTarget(from, error.text()) : null;
         if (target == null || ++redirections > MAX_REDIRECTIONS) {
             fail(RequestFailure.of(error));

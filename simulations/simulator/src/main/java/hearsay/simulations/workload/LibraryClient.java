@@ -1,7 +1,7 @@
 package hearsay.simulations.workload;
 
 import hearsay.client.connection.Endpoint;
-import hearsay.client.routing.Trouble;
+import hearsay.client.routing.ErrorKind;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +70,7 @@ final class LibraryClient {
         if (channel != null) channel.leave(formerMaster);
     }
 
-    Map<Trouble, Long> handledErrors() {
+    Map<ErrorKind, Long> handledErrors() {
         return context.handledErrors();
     }
 

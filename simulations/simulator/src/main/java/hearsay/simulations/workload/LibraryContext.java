@@ -3,7 +3,7 @@ package hearsay.simulations.workload;
 import hearsay.client.connection.ConnectionSettings;
 import hearsay.client.connection.Loop;
 import hearsay.client.connection.Ports;
-import hearsay.client.routing.Trouble;
+import hearsay.client.routing.ErrorKind;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.random.RandomGenerator;
@@ -16,7 +16,7 @@ final class LibraryContext {
     private final Loop loop;
     private final RandomGenerator rng;
     private final LibraryConnector connector;
-    private final Map<Trouble, Long> handledErrors = new EnumMap<>(Trouble.class);
+    private final Map<ErrorKind, Long> handledErrors = new EnumMap<>(ErrorKind.class);
     private boolean isClosed;
 
     LibraryContext(
@@ -45,11 +45,11 @@ final class LibraryContext {
                         });
     }
 
-    void count(Trouble error) {
+    void count(ErrorKind error) {
         handledErrors.merge(error, 1L, Long::sum);
     }
 
-    Map<Trouble, Long> handledErrors() {
+    Map<ErrorKind, Long> handledErrors() {
         return handledErrors;
     }
 

@@ -13,7 +13,7 @@ public interface Sandbox extends AutoCloseable {
         /// Runs a simulation, which creates its world and sandbox inside, and stops it if user code
         /// escapes.
         ///
-        /// @throws hearsay.simulations.story.BadStory if it does
+        /// @throws hearsay.simulations.syntax.InvalidScenarioException if it does
         <T> T supervise(Supplier<T> simulation);
 
         Sandbox open(World world, long seed);

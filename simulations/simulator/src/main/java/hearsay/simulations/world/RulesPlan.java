@@ -3,7 +3,7 @@ package hearsay.simulations.world;
 import hearsay.gossip.rules.RuleName;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,8 +40,9 @@ public record RulesPlan(RulesClass rulesClass, List<String> targets) {
         return Optional.of(new RulesPlan(RulesClass.load(parts[0]), targets));
     }
 
-    public static BadStory error(String text) {
-        return new BadStory(List.of(new BadStory.Mistake(KEY, 0, text)));
+    public static InvalidScenarioException error(String text) {
+        return new InvalidScenarioException(
+                List.of(new InvalidScenarioException.Problem(KEY, 0, text)));
     }
 
     /// Returns the targets that stand for a node with this initial role.

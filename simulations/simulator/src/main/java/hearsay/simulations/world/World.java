@@ -24,7 +24,7 @@ import hearsay.simulations.network.Network;
 import hearsay.simulations.protocol.Wiretap;
 import hearsay.simulations.runtime.EventQueue;
 import hearsay.simulations.runtime.Simulation;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.testbed.Fact;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -141,7 +141,7 @@ public final class World implements AutoCloseable {
         infrastructure.applyPlacement(network, locationsByIp());
         try {
             start(simulation.nextRandom());
-        } catch (ServerException | BadStory e) {
+        } catch (ServerException | InvalidScenarioException e) {
             close();
             throw e;
         }

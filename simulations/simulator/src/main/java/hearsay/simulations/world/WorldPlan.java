@@ -263,7 +263,8 @@ public record WorldPlan(
         return !Collections.disjoint(targets, RulesPlan.namesOfNode(port, isMaster));
     }
 
-    /// @throws hearsay.simulations.story.BadStory if this world would ignore or bypass its rules
+    /// @throws hearsay.simulations.syntax.InvalidScenarioException if this world would ignore or
+    ///   bypass its rules
     public void requireApplicableRules() {
         if (rules().isEmpty()) return;
         RulesPlan rules = rules().get();

@@ -20,7 +20,7 @@ import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.serverlog.ServerEvent;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.tiers.ComputeOnly;
 import java.util.List;
 import java.util.Map;
@@ -164,7 +164,7 @@ class DecisionsIT {
                 .extracting(Candidate::label)
                 .containsExactly("world.zones=3");
         assertThatThrownBy(() -> run("world.zones = 3, " + text))
-                .isInstanceOf(BadStory.class)
+                .isInstanceOf(InvalidScenarioException.class)
                 .hasMessageContaining("3 cases");
     }
 

@@ -13,7 +13,7 @@ import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioFormatter;
 import hearsay.simulations.scenario.ScenarioRun;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.tiers.ComputeOnly;
 import java.time.Duration;
 import java.util.HashMap;
@@ -142,7 +142,7 @@ class BranchIT {
                                 1,
                                 logTime(1, "14s"),
                                 List.of("die = 7000", "pause = 7010", "crash = 7001, for = 5")))
-                .isInstanceOf(BadStory.class)
+                .isInstanceOf(InvalidScenarioException.class)
                 .hasMessageContaining("--fault: there is no fault 'die'; expected crash")
                 .hasMessageContaining(
                         "--fault: pause: '7010' has no target: the nodes are 7000 to 7005")
@@ -153,7 +153,7 @@ class BranchIT {
     void rejects_branch_point_outside_scenario() {
         assertThatThrownBy(() ->
                         Branch.of(KILL_MASTER, 1, Duration.ofSeconds(200), List.of("crash = 7000")))
-                .isInstanceOf(BadStory.class)
+                .isInstanceOf(InvalidScenarioException.class)
                 .hasMessageMatching(
                         "--at: 200 s is not within the scenario; with seed 1 it runs from [\\d.]+ s to [\\d.]+ s of the event log");
     }

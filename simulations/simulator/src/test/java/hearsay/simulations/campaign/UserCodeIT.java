@@ -8,7 +8,7 @@ import hearsay.client.routing.RedisClient;
 import hearsay.simulations.answer.Answer;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.usercode.UserClasses;
 import hearsay.tiers.ComputeOnly;
 import java.io.File;
@@ -148,7 +148,7 @@ class UserCodeIT {
                         ScenarioCatalogue.find(
                                 tempDir.resolve("stock.conf").toString(), new TreeMap<>()))
                 .isInstanceOfSatisfying(
-                        BadStory.class,
+                        InvalidScenarioException.class,
                         e ->
                                 assertThat(e.text())
                                         .contains(

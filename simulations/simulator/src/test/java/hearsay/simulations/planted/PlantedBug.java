@@ -3,7 +3,7 @@ package hearsay.simulations.planted;
 import hearsay.gossip.rules.Rules;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -143,7 +143,7 @@ record PlantedBug(String description, Rules rules, String invariant, String scen
                             """));
 
     /// Parses the scenario with a short node timeout, so that failovers happen quickly.
-    Scenario parseScenario() throws BadStory {
+    Scenario parseScenario() throws InvalidScenarioException {
         var defaults = "world { node-timeout = 1s }\nlasts = 35s\nsettles = 15s\n";
         return ScenarioFile.read(
                 defaults + scenario, description.replace(" ", "-"), new TreeMap<>());

@@ -3,7 +3,7 @@ package hearsay.simulations.planted;
 import hearsay.sentinel.rules.SentinelRules;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -81,7 +81,7 @@ record PlantedSentinelBug(
                                     "faults = [",
                                     "faults = [{ at = 4s, pause = 26379, for = 15s }, ")));
 
-    Scenario parseScenario() throws BadStory {
+    Scenario parseScenario() throws InvalidScenarioException {
         var defaults =
                 """
                 world { masters = 1, node-timeout = 1s, sentinels { down-after = 2s } }

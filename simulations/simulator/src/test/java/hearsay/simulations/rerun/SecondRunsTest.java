@@ -10,7 +10,7 @@ import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -129,6 +129,6 @@ class SecondRunsTest {
         assertThat(parse("workloads = [{ kind = sets }, { kind = counters }]", setting).workloads())
                 .hasSize(2)
                 .allMatch(workload -> workload.retry().orElseThrow().attempts() == 2);
-        assertThatThrownBy(() -> parse("", setting)).isInstanceOf(BadStory.class);
+        assertThatThrownBy(() -> parse("", setting)).isInstanceOf(InvalidScenarioException.class);
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.scenario.ScenarioFile;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +43,7 @@ class SweepTest {
                     """)
     void value_that_does_not_reach_the_run_is_refused(String axis, String fixed, String text) {
         assertThatThrownBy(() -> variants(text, axis, fixed))
-                .isInstanceOf(BadStory.class)
+                .isInstanceOf(InvalidScenarioException.class)
                 .hasMessageStartingWith("--sweep")
                 .hasMessageContaining("overrid");
     }

@@ -12,7 +12,7 @@ import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Settlement;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.testbed.RuntimeKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -178,7 +178,7 @@ class CapacityTest {
                     """)
     void refuses_what_it_cannot_apply(String text, String message) {
         assertThatThrownBy(() -> parse(text))
-                .isInstanceOf(BadStory.class)
+                .isInstanceOf(InvalidScenarioException.class)
                 .hasMessageContaining(message);
     }
 }

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -198,7 +198,7 @@ class ClientFaultScenarioTest {
             })
     void rejects_bad_input(String text, String message) {
         assertThatThrownBy(() -> parse(text))
-                .isInstanceOf(BadStory.class)
+                .isInstanceOf(InvalidScenarioException.class)
                 .hasMessageContaining(message);
     }
 }

@@ -1,6 +1,6 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -117,7 +117,7 @@ final class FeaturePairs {
         try {
             ScenarioFixture.parse(combination.text());
             return Optional.empty();
-        } catch (BadStory refused) {
+        } catch (InvalidScenarioException refused) {
             return Optional.of(refused.text());
         } catch (RuntimeException crash) {
             throw new AssertionError("The parser crashed on\n" + combination.text(), crash);

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.pattern.Demonstrations;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -462,10 +462,10 @@ class InvalidScenarioExceptionTest {
             String mutated = text.substring(0, index) + text.substring(index + 1);
             var e =
                     assertThrows(
-                            BadStory.class,
+                            InvalidScenarioException.class,
                             () -> ScenarioFile.read(mutated, "bad.conf", new TreeMap<>()),
                             mutated);
-            assertTrue(e.mistakes().getFirst().line() > 0, e.text());
+            assertTrue(e.problems().getFirst().line() > 0, e.text());
         }
     }
 
@@ -479,7 +479,8 @@ class InvalidScenarioExceptionTest {
         String text = "about = \"x\"\ntroubles = [\n" + fault + "]\n";
         var e =
                 assertThrows(
-                        BadStory.class, () -> ScenarioFile.read(text, "bad.conf", new TreeMap<>()));
+                        InvalidScenarioException.class,
+                        () -> ScenarioFile.read(text, "bad.conf", new TreeMap<>()));
         assertTrue(e.text().startsWith("bad.conf: 3: " + expected), e.text());
     }
 
@@ -493,7 +494,10 @@ class InvalidScenarioExceptionTest {
 
     private static void assertRejected(
             String text, SortedMap<String, String> settings, String expected) {
-        var e = assertThrows(BadStory.class, () -> ScenarioFile.read(text, "bad.conf", settings));
+        var e =
+                assertThrows(
+                        InvalidScenarioException.class,
+                        () -> ScenarioFile.read(text, "bad.conf", settings));
         assertEquals(expected, e.text());
     }
 }

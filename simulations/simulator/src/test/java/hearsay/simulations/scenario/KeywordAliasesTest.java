@@ -3,7 +3,7 @@ package hearsay.simulations.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +33,7 @@ class KeywordAliasesTest {
     @Test
     void rejects_alias_and_current_name_together() {
         assertThatThrownBy(() -> read("faults" + CRASH_FAULT + "troubles" + CRASH_FAULT))
-                .isInstanceOf(BadStory.class)
+                .isInstanceOf(InvalidScenarioException.class)
                 .hasMessageContaining("3: 'troubles' is another name for 'faults'");
     }
 

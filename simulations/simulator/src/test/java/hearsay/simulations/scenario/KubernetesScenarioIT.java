@@ -10,7 +10,7 @@ import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.WorldEvent;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.tiers.ComputeOnly;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -267,6 +267,7 @@ class KubernetesScenarioIT {
     void bad_input_names_its_cause(String text, String message) {
         assertThatThrownBy(() -> ScenarioFixture.parse(text))
                 .isInstanceOfSatisfying(
-                        BadStory.class, e -> assertThat(e.text()).contains(message));
+                        InvalidScenarioException.class,
+                        e -> assertThat(e.text()).contains(message));
     }
 }

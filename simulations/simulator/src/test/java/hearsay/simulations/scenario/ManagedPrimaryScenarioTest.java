@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Operation;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,7 +123,7 @@ class ManagedPrimaryScenarioTest {
             })
     void rejects_bad_input(String text, String message) {
         assertThatThrownBy(() -> parse("world { managed {} }\n" + text))
-                .isInstanceOf(BadStory.class)
+                .isInstanceOf(InvalidScenarioException.class)
                 .hasMessageContaining(message);
     }
 }

@@ -3,7 +3,7 @@ package hearsay.simulations.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ class MemoryEstimateTest {
     @Test
     void rejects_oversized_world_and_suggests_maximum_size() {
         assertThatThrownBy(() -> new MemoryEstimate(4 * GIGABYTE).maxWorlds(of(1000)))
-                .isInstanceOf(BadStory.class)
+                .isInstanceOf(InvalidScenarioException.class)
                 .hasMessage(
                         "large: 2000 nodes need about 6.1 GB, and this JVM has 4.0 GB; expected at most"
                                 + " 1604 nodes, or more memory: HEARSAY_JAVA_OPTS=-Xmx7g");

@@ -13,7 +13,7 @@ import hearsay.simulations.check.MetricId;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.report.ResultJson;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -362,7 +362,7 @@ class MemoryLimitTest {
                     """)
     void impossible_sizes_are_refused_by_name(String keys, String message) {
         assertThatThrownBy(() -> parse("world { " + keys + " }"))
-                .isInstanceOf(BadStory.class)
+                .isInstanceOf(InvalidScenarioException.class)
                 .hasMessageContaining(message);
     }
 

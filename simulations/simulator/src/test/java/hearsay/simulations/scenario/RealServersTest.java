@@ -7,7 +7,7 @@ import hearsay.gossip.version.Release;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.binary.ServerProcess;
 import hearsay.simulations.binary.ServerProgram;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +54,7 @@ class RealServersTest {
                         text + "\nabout = test, lasts = 60s", "test.conf", new TreeMap<>());
 
         assertThatThrownBy(() -> on(scenario, REDIS))
-                .isInstanceOf(BadStory.class)
+                .isInstanceOf(InvalidScenarioException.class)
                 .hasMessageContaining(reason);
     }
 

@@ -10,7 +10,7 @@ import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.fault.TargetSelector;
 import hearsay.simulations.fault.When;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +96,7 @@ class ScenarioCatalogueTest {
     void suggests_closest_name_for_misspelled_scenario() {
         var e =
                 assertThrows(
-                        BadStory.class,
+                        InvalidScenarioException.class,
                         () -> ScenarioCatalogue.find("kill-mastr", new TreeMap<>()));
 
         assertTrue(

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.text.InputException;
 import hearsay.simulations.text.TextFileReader;
 import java.io.IOException;
@@ -108,7 +108,10 @@ class ScenarioFileTest {
     }
 
     private static void assertRejected(String file, String expected) {
-        var e = assertThrows(BadStory.class, () -> ScenarioCatalogue.find(file, new TreeMap<>()));
+        var e =
+                assertThrows(
+                        InvalidScenarioException.class,
+                        () -> ScenarioCatalogue.find(file, new TreeMap<>()));
         assertEquals(file + ": " + expected, e.text());
     }
 

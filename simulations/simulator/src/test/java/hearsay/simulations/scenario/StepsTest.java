@@ -9,7 +9,7 @@ import hearsay.simulations.status.Observer;
 import hearsay.simulations.step.KnownFailure;
 import hearsay.simulations.step.ReleaseRanges;
 import hearsay.simulations.step.Step;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -80,7 +80,7 @@ class StepsTest {
                     """)
     void step_that_could_not_fail_is_refused(String steps, String message) {
         assertThatThrownBy(() -> read(steps))
-                .isInstanceOf(BadStory.class)
+                .isInstanceOf(InvalidScenarioException.class)
                 .hasMessageContaining(message);
     }
 

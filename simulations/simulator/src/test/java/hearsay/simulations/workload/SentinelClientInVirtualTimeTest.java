@@ -6,12 +6,12 @@ import hearsay.client.connection.ConnectionSettings;
 import hearsay.client.connection.Endpoint;
 import hearsay.client.connection.Ports;
 import hearsay.client.connection.Reply;
+import hearsay.client.routing.ErrorKind;
 import hearsay.client.routing.ReadFrom;
 import hearsay.client.routing.RequestOptions;
 import hearsay.client.routing.RetryPolicy;
 import hearsay.client.routing.SentinelClient;
 import hearsay.client.routing.TimeLimit;
-import hearsay.client.routing.Trouble;
 import hearsay.simulations.runtime.EventQueue;
 import java.util.List;
 import java.util.Map;
@@ -110,7 +110,7 @@ class SentinelClientInVirtualTimeTest {
         assertThat(await(client.send("INCR", "foo"))).isEqualTo(new Reply.Status("OK"));
         assertThat(oldMaster.requests()).contains("INCR foo");
         assertThat(replica.requests()).containsOnlyOnce("INCR foo");
-        assertThat(client.metrics().met(Trouble.READONLY)).isPositive();
+        assertThat(client.metrics().met(ErrorKind.READONLY)).isPositive();
     }
 
     @Test

@@ -119,12 +119,12 @@ class MigrationTest {
         assertThat(Objects.requireNonNull(source.member()).isMaster()).isFalse();
     }
 
-    private interface Trouble {
+    private interface ErrorKind {
         /// Starts the fault and returns an action that ends it.
         Runnable begin();
     }
 
-    private void assertNoKeyLost(String name, long afterMicros, Trouble fault) {
+    private void assertNoKeyLost(String name, long afterMicros, ErrorKind fault) {
         populateSource();
         var migration = cli.begin(source, migrateCommand("300"));
         world.runFor(afterMicros * 1000);

@@ -43,7 +43,7 @@ final class FailureLogFile {
             Path directory = parent.resolve(fileNameOf(test));
             nodes.saveLogs(directory);
             failure.addSuppressed(
-                    new ClusterDiary("the logs of the processes are in " + directory));
+                    new AttachedEventLog("the logs of the processes are in " + directory));
         } catch (IOException e) {
             failure.addSuppressed(e);
         }

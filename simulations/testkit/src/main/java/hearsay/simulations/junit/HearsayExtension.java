@@ -186,10 +186,11 @@ public final class HearsayExtension
             var text =
                     failure instanceof ClusterTimeout
                             ? ""
-                            : fixture.nodes().describeDefaults() + ClusterDiary.text(eventLog);
+                            : fixture.nodes().describeDefaults() + AttachedEventLog.text(eventLog);
             var fileHint = file == null ? "" : "the full event log is in " + file;
             if (text.isEmpty() && fileHint.isEmpty()) continue;
-            failure.addSuppressed(new ClusterDiary(text + (text.isEmpty() ? "" : "\n") + fileHint));
+            failure.addSuppressed(
+                    new AttachedEventLog(text + (text.isEmpty() ? "" : "\n") + fileHint));
         }
         throw failure;
     }

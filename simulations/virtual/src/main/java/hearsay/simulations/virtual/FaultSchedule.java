@@ -12,7 +12,7 @@ import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.Schedule;
 import hearsay.simulations.simulated.SimulatedTestbed;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.world.World;
 import hearsay.simulations.world.WorldPlan;
 import java.time.Duration;
@@ -82,7 +82,7 @@ final class FaultSchedule {
             scenario = scenario.withExtraFaults(List.of(parse(text, scenario)));
         try {
             faults = RealServers.apply(scenario, world.plan().servers().initial()).faults();
-        } catch (BadStory e) {
+        } catch (InvalidScenarioException e) {
             throw new IllegalArgumentException("invalid fault " + e.text(), e);
         }
         nemesis = SimulatedTestbed.schedulerFor(world);
@@ -106,7 +106,7 @@ final class FaultSchedule {
         ScheduledFault scheduled;
         try {
             scheduled = ScenarioFile.parseFault(text, "'" + text + "'", scenario, Duration.ZERO);
-        } catch (BadStory e) {
+        } catch (InvalidScenarioException e) {
             throw new IllegalArgumentException("invalid fault " + e.text(), e);
         }
         if (hasPassword(scenario.world()) && sendsCommands(scheduled.fault()))

@@ -4,7 +4,7 @@ import hearsay.simulations.jvm.VirtualJvm;
 import hearsay.simulations.jvm.VirtualProcess;
 import hearsay.simulations.jvm.rewrite.ApplicationLoader;
 import hearsay.simulations.jvm.thread.SimulationEscapeException;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.workload.Sandbox;
 import hearsay.simulations.world.LoopbackPlan;
 import hearsay.simulations.world.ManagedService;
@@ -35,8 +35,10 @@ public final class ScenarioSandboxes implements Sandbox.Factory {
         try {
             return VirtualJvm.supervise(simulation);
         } catch (SimulationEscapeException e) {
-            throw new BadStory(
-                    List.of(new BadStory.Mistake("sandbox", 0, String.valueOf(e.getMessage()))));
+            throw new InvalidScenarioException(
+                    List.of(
+                            new InvalidScenarioException.Problem(
+                                    "sandbox", 0, String.valueOf(e.getMessage()))));
         }
     }
 

@@ -3,7 +3,7 @@ package hearsay.simulations.virtual;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.hosting.Experiments;
 import hearsay.simulations.specification.ProtocolTest;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ public final class VirtualExperiments implements Experiments {
             return List.of(plan.scenario());
         try {
             return ProtocolTest.expand(plan.scenario());
-        } catch (BadStory e) {
+        } catch (InvalidScenarioException e) {
             throw new IllegalArgumentException(e.text());
         }
     }
@@ -35,7 +35,7 @@ public final class VirtualExperiments implements Experiments {
     public Experiments.Answer run(Experiments.Plan plan) throws IOException, InterruptedException {
         try {
             return new PlannedExperiment(plan).run();
-        } catch (BadStory | CommandFailedException e) {
+        } catch (InvalidScenarioException | CommandFailedException e) {
 
             throw new IllegalArgumentException(JavaWording.of(String.valueOf(e.getMessage())));
         }

@@ -9,7 +9,7 @@ import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioFormatter;
 import hearsay.simulations.scenario.ScenarioRun;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -62,7 +62,7 @@ class SandboxedWorkersIT {
             int port = server.getLocalPort();
             var scenario = parse(LOCK.replace("yes", "yes, with { port = " + port + " }"));
             assertThatThrownBy(() -> ScenarioRun.of(scenario, 1))
-                    .isInstanceOf(BadStory.class)
+                    .isInstanceOf(InvalidScenarioException.class)
                     .hasMessageContainingAll(":" + port, "JedisLock");
         }
     }

@@ -2,9 +2,9 @@ package hearsay.simulations.clients.input;
 
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigResolveOptions;
-import hearsay.simulations.story.BadStory;
 import hearsay.simulations.syntax.HoconLimits;
 import hearsay.simulations.syntax.HoconReader;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.syntax.ScenarioErrors;
 import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.text.InputException;
@@ -30,9 +30,9 @@ public final class InputFiles {
             T result = readAll(new ScenarioSection(config.root(), errors), reader);
             errors.throwIfAny();
             return result;
-        } catch (BadStory e) {
+        } catch (InvalidScenarioException e) {
             throw new InputException(
-                    source, e.mistakes().getFirst().line(), e.mistakes().getFirst().text());
+                    source, e.problems().getFirst().line(), e.problems().getFirst().text());
         } catch (ConfigException e) {
             var origin = e.origin();
             String message = String.valueOf(e.getMessage());

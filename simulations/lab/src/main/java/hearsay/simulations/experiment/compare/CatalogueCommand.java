@@ -21,7 +21,7 @@ import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.search.DrawnScenarios;
 import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.sim.TerminalRunner;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -172,7 +172,7 @@ final class CatalogueCommand implements Callable<Integer> {
                                     + notes)
                             .strip());
             json.putAll(row.toJson());
-        } catch (BadStory e) {
+        } catch (InvalidScenarioException e) {
             out.printf(
                     ROW,
                     scenario.name(),

@@ -14,7 +14,7 @@ import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.world.WorldPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -71,7 +71,7 @@ final class PlainComparison {
                         Optional.of(program.path()));
     }
 
-    /// @throws BadStory if either runtime cannot run the scenario
+    /// @throws InvalidScenarioException if either runtime cannot run the scenario
     ComparisonRow compare(Scenario scenario, SeedRange seeds, int runCount, PrintWriter out)
             throws IOException, InterruptedException {
         if (!scenario.invariants().contains(Invariants.ACKNOWLEDGED_WRITES.name()))
@@ -116,8 +116,9 @@ final class PlainComparison {
                         && simulated.stream().noneMatch(Ending::hasLostWrites));
     }
 
-    private static BadStory refusal(String reason) {
-        return new BadStory(List.of(new BadStory.Mistake("--runs", 0, reason)));
+    private static InvalidScenarioException refusal(String reason) {
+        return new InvalidScenarioException(
+                List.of(new InvalidScenarioException.Problem("--runs", 0, reason)));
     }
 
     private RunResult runPlain(Scenario scenario, long seed, PrintWriter out)

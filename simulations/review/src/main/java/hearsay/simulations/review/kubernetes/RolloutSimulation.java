@@ -13,7 +13,7 @@ import hearsay.simulations.review.manifest.StatefulSet;
 import hearsay.simulations.review.trial.RolloutTrial;
 import hearsay.simulations.review.trial.ScenarioWriter;
 import hearsay.simulations.review.trial.TrialScenario;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.world.DataRates;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -89,7 +89,7 @@ record RolloutSimulation(
                         report(
                                 Topic.DRAIN,
                                 RolloutTrial.run(writer, "drain", Duration.ofSeconds(seconds))));
-        } catch (BadStory e) {
+        } catch (InvalidScenarioException e) {
             notices.doubt("The rolling update and the drain cannot be simulated. %s", e.text());
         }
         return scenarios;

@@ -10,7 +10,7 @@ import hearsay.simulations.review.analysis.Remedy;
 import hearsay.simulations.review.analysis.RestartPlan;
 import hearsay.simulations.review.trial.RestartTrial;
 import hearsay.simulations.review.trial.ScenarioWriter;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -45,10 +45,12 @@ final class RestartAnswer {
                             simulatedStepCount == plan.steps().size()
                                     ? plan.rebalancing()
                                     : List.of());
-        } catch (BadStory | ServerException e) {
+        } catch (InvalidScenarioException | ServerException e) {
             notices.opaque(
                     "The restart cannot be simulated. %s",
-                    e instanceof BadStory bad ? bad.text() : String.valueOf(e.getMessage()));
+                    e instanceof InvalidScenarioException bad
+                            ? bad.text()
+                            : String.valueOf(e.getMessage()));
             return new ReviewAnswer(survey, false, List.of(), List.of(), List.of());
         }
         if (simulatedStepCount < plan.steps().size())

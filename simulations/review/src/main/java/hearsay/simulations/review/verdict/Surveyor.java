@@ -14,7 +14,7 @@ import hearsay.simulations.review.trial.PauseTrial;
 import hearsay.simulations.review.trial.ScenarioWriter;
 import hearsay.simulations.runner.WorldPool;
 import hearsay.simulations.scenario.MemoryEstimate;
-import hearsay.simulations.story.BadStory;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.world.HeartbeatMode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -62,7 +62,7 @@ public final class Surveyor {
         try {
             maxWorlds =
                     MemoryEstimate.forCurrentJvm().maxWorlds("review", deployment.members().size());
-        } catch (BadStory e) {
+        } catch (InvalidScenarioException e) {
             notices.doubt("There is too little memory to simulate the elections. %s", e.text());
             return surveyByRules(deployment);
         }
@@ -72,7 +72,7 @@ public final class Surveyor {
                 notices.assumption(
                         "The simulations used heartbeats = fast, which approximates Redis' gossip.");
             return survey;
-        } catch (BadStory e) {
+        } catch (InvalidScenarioException e) {
             notices.doubt("The copy does not run with these settings. %s", e.text());
         } catch (ServerException e) {
             notices.doubt(

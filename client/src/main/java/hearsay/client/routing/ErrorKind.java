@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Source: Redis Cluster specification, "Redirection and resharding"; the error codes are those of
 /// Redis.
-public enum Trouble {
+public enum ErrorKind {
     /// The slot has another master.
     MOVED,
     /// The slot is migrating, and this key has already moved.
@@ -35,7 +35,7 @@ public enum Trouble {
     OVERLOAD;
 
     /// Classifies an error reply. Returns null for errors that the caller must handle.
-    static @Nullable Trouble of(Reply.Failure error) {
+    static @Nullable ErrorKind of(Reply.Failure error) {
         return switch (error.code()) {
             case "MOVED" -> MOVED;
             case "ASK" -> ASK;
@@ -52,7 +52,7 @@ public enum Trouble {
     }
 
     /// Classifies a connection failure. Returns null if the client itself was closed.
-    static @Nullable Trouble of(ConnectionFailure failure) {
+    static @Nullable ErrorKind of(ConnectionFailure failure) {
         return switch (failure.kind()) {
             case CONNECT -> CONNECT;
             case AUTHENTICATION -> AUTHENTICATION;

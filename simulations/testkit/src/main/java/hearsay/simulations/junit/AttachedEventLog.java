@@ -2,12 +2,12 @@ package hearsay.simulations.junit;
 
 /// Carries the nodes' event log as a suppressed exception on a test failure. It is not a failure
 /// itself.
-public final class ClusterDiary extends RuntimeException {
+public final class AttachedEventLog extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
     private static final int MAX_LINES = 60;
 
-    ClusterDiary(String text) {
+    AttachedEventLog(String text) {
         super(text, null, true, false);
     }
 

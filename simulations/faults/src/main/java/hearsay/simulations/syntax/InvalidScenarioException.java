@@ -1,0 +1,63 @@
+package hearsay.simulations.syntax;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// Thrown for an invalid scenario. Carries all problems that were found.
+public final class InvalidScenarioException extends RuntimeException {
+
+    /// EX_USAGE from sysexits rather than EX_DATAERR (65), because a scenario is part of the
+    /// command.
+    public static final int EXIT_CODE = 64;
+
+    private static final long serialVersionUID = 1L;
+
+    /// A single problem in a scenario.
+    ///
+    /// @param where the file or command-line option
+    /// @param line the 1-based line number, or 0 if there are no lines
+    /// @param text the message, in the form "problem; expected …"
+    public record Problem(String where, int line, String text) {
+        @Override
+        public String toString() {
+            return line == 0 ? where + ": " + text : where + ": " + line + ": " + text;
+        }
+    }
+
+    private final transient List<Problem> problems;
+
+    /// @param problems at least one problem; they are reported in line order
+    public InvalidScenarioException(List<Problem> problems) {
+        super(
+                problems.stream()
+                        .sorted(byLocation())
+                        .map(Problem::toString)
+                        .collect(Collectors.joining("\n")),
+                null,
+                false,
+                false);
+        this.problems = problems.stream().sorted(byLocation()).toList();
+    }
+
+    public List<Problem> problems() {
+        return problems;
+    }
+
+    /// Returns a copy without line numbers, for single-line input.
+    public InvalidScenarioException withoutLines() {
+        return new InvalidScenarioException(
+                problems.stream()
+                        .map(problem -> new Problem(problem.where(), 0, problem.text()))
+                        .toList());
+    }
+
+    /// Returns the messages, one line per problem.
+    public String text() {
+        return String.valueOf(getMessage());
+    }
+
+    private static Comparator<Problem> byLocation() {
+        return Comparator.comparing(Problem::where).thenComparingInt(Problem::line);
+    }
+}
