@@ -45,7 +45,7 @@ public record AtMost(String what, int count, Duration window, String things) imp
     }
 
     @Override
-    public Map<String, Long> figures(List<Entry> entries) {
+    public Map<String, Long> metrics(List<Entry> entries) {
         return Map.of("most " + things + windowSuffix(), (long) busiestWindow(entries).size());
     }
 

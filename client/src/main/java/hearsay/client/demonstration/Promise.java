@@ -18,7 +18,7 @@ public interface Promise {
 
     /// Returns the measurements taken by the check, keyed by their label in the metrics table, such
     /// as `most requests passed within 10s`.
-    default Map<String, Long> figures(List<Entry> entries) {
+    default Map<String, Long> metrics(List<Entry> entries) {
         return Map.of();
     }
 
@@ -30,7 +30,7 @@ public interface Promise {
 
     /// Returns whether this promise is an invariant. If it only describes the usual behaviour,
     /// violations are reported but do not count as invariant violations.
-    default boolean isLaw() {
+    default boolean isInvariant() {
         return true;
     }
 
@@ -59,13 +59,13 @@ public interface Promise {
         }
 
         @Override
-        public Map<String, Long> figures(List<Entry> entries) {
-            return promise.figures(entries);
+        public Map<String, Long> metrics(List<Entry> entries) {
+            return promise.metrics(entries);
         }
 
         @Override
-        public boolean isLaw() {
-            return promise.isLaw();
+        public boolean isInvariant() {
+            return promise.isInvariant();
         }
     }
 }

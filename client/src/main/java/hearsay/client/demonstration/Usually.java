@@ -17,12 +17,12 @@ public record Usually(Promise promise) implements Promise {
     }
 
     @Override
-    public Map<String, Long> figures(List<Entry> entries) {
-        return promise.figures(entries);
+    public Map<String, Long> metrics(List<Entry> entries) {
+        return promise.metrics(entries);
     }
 
     @Override
-    public boolean isLaw() {
+    public boolean isInvariant() {
         return false;
     }
 }

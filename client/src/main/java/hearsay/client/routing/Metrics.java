@@ -11,25 +11,25 @@ import java.util.Map;
 /// @param retries requests sent again after a pause
 /// @param refreshes topology queries
 /// @param failures requests that ended in a [RequestFailed]
-/// @param troubles occurrences of each kind of error; kinds that never occurred are omitted
-/// @param troubledMillis total time that requests took after their first error
+/// @param errors occurrences of each kind of error; kinds that never occurred are omitted
+/// @param millisAfterErrors total time that requests took after their first error
 public record Metrics(
         long requests,
         long redirects,
         long retries,
         long refreshes,
         long failures,
-        Map<ErrorKind, Long> troubles,
-        long troubledMillis) {
+        Map<ErrorKind, Long> errors,
+        long millisAfterErrors) {
 
     public Metrics {
         var copy = new EnumMap<ErrorKind, Long>(ErrorKind.class);
-        copy.putAll(troubles);
-        troubles = Collections.unmodifiableMap(copy);
+        copy.putAll(errors);
+        errors = Collections.unmodifiableMap(copy);
     }
 
     /// Returns the number of occurrences of this kind of error.
     public long met(ErrorKind errorKind) {
-        return troubles.getOrDefault(errorKind, 0L);
+        return errors.getOrDefault(errorKind, 0L);
     }
 }

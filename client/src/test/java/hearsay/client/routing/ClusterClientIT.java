@@ -235,7 +235,7 @@ class ClusterClientIT {
             Metrics metrics = client.metrics();
             // The clock may tick between the error and the end of the request.
             assertThat(metrics)
-                    .isEqualTo(new Metrics(1, 0, 0, 1, 0, Map.of(), metrics.troubledMillis()));
+                    .isEqualTo(new Metrics(1, 0, 0, 1, 0, Map.of(), metrics.millisAfterErrors()));
         }
     }
 

@@ -287,7 +287,7 @@ class MultiNodeRoutingIT {
             assertThat(metrics.requests()).isEqualTo(1);
             assertThat(metrics.redirects()).isEqualTo(1);
             assertThat(metrics.retries()).isEqualTo(2);
-            assertThat(metrics.troubles())
+            assertThat(metrics.errors())
                     .isEqualTo(
                             Map.of(
                                     ErrorKind.TRYAGAIN,
@@ -296,7 +296,7 @@ class MultiNodeRoutingIT {
                                     1L,
                                     ErrorKind.ASK,
                                     1L));
-            assertThat(metrics.troubledMillis()).isPositive();
+            assertThat(metrics.millisAfterErrors()).isPositive();
         }
         assertThat(commands(a)).containsExactly("ASKING", "SET foo 1");
     }

@@ -81,7 +81,7 @@ class OutputFilesIT {
         CliResult.run("sim", passing, "--out=" + out).assertSuccess();
 
         assertThat(out.toFile().list())
-                .contains("diary.txt")
+                .contains("events.txt")
                 .doesNotContain("seed-1", "runs.csv", "figures.txt");
     }
 
@@ -92,7 +92,7 @@ class OutputFilesIT {
         CliResult.run("sim", saved.toString(), "--out=" + out);
 
         assertThat(saved).exists();
-        assertThat(saved.resolveSibling("diary.txt")).doesNotExist();
+        assertThat(saved.resolveSibling("events.txt")).doesNotExist();
     }
 
     /// Returns the saved scenario of the failed seed.

@@ -67,7 +67,7 @@ class ProcessExperimentIT {
                         "restart to in sync")
                 .endsWith("exit 0");
         assertThat(
-                        Files.readString(outputDir.resolve("diary.txt"))
+                        Files.readString(outputDir.resolve("events.txt"))
                                 .lines()
                                 .map(l -> l.substring(11)))
                 .anyMatch(line ->

@@ -111,9 +111,9 @@ class ProcessTestbedIT {
                         "--out",
                         out.toString());
         output.append("exit " + exitCode);
-        assertThat(out.resolve("diary.txt")).as(output.toString()).exists();
+        assertThat(out.resolve("events.txt")).as(output.toString()).exists();
         List<String> log =
-                Files.readAllLines(out.resolve("diary.txt")).stream()
+                Files.readAllLines(out.resolve("events.txt")).stream()
                         .map(entry -> entry.substring(11).replaceAll(" +", " "))
                         .toList();
         int firstPort =

@@ -48,7 +48,7 @@ final class Agreement {
                 if (answer.figure(metrics.get(i - 1)) > answer.figure(metrics.get(i)))
                     findings.report(
                             metrics.get(i - 1) + " above " + metrics.get(i),
-                            answer.figures().toString());
+                            answer.metrics().toString());
         checkLosses(answer, findings);
         new TextAgreement(answer, findings).check();
         int failovers = Answer.objects(answer.json().getJSONObject("shards"), "failovers").size();
@@ -85,7 +85,7 @@ final class Agreement {
         double lost = answer.figure(LossRecount.LOST);
         if (Double.isNaN(lost)) return;
         double byCause =
-                answer.figures().keySet().stream()
+                answer.metrics().keySet().stream()
                         .filter(name -> name.startsWith("lost by "))
                         .mapToDouble(answer::figure)
                         .sum();

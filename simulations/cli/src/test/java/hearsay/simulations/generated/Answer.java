@@ -23,7 +23,7 @@ record Answer(int exitCode, JSONObject json, String text, List<Rung> limits) {
         return json.getString("hash");
     }
 
-    Map<String, Object> figures() {
+    Map<String, Object> metrics() {
         return new TreeMap<>(json.getJSONObject("figures").toMap());
     }
 
@@ -54,7 +54,7 @@ record Answer(int exitCode, JSONObject json, String text, List<Rung> limits) {
     /// Returns the verdict on an invariant, with the node and the text of its violation.
     String describe(String invariant) {
         return objects(json, "verdicts").stream()
-                .filter(verdict -> verdict.getString("law").equals(invariant))
+                .filter(verdict -> verdict.getString("invariant").equals(invariant))
                 .toList()
                 .toString();
     }

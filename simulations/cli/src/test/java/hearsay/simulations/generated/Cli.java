@@ -63,7 +63,7 @@ final class Cli {
                 answer,
                 start,
                 TextFiles.read(saved.resolve("history.txt")).stream().map(Call::parse).toList(),
-                TextFiles.read(saved.resolve("diary.jsonl")).stream().map(Event::parse).toList(),
+                TextFiles.read(saved.resolve("events.jsonl")).stream().map(Event::parse).toList(),
                 String.join("\n", TextFiles.read(saved.resolve("story.conf"))));
     }
 

@@ -75,7 +75,7 @@ final class CopiedRun {
         Answer copied = cli.ask(copy, limits);
         Agreement.check(copied, findings);
         if (!differencesOf(expected).containsAll(differencesOf(copied))) return;
-        findings.requireEqual("metrics of the copy", expected.figures(), copied.figures());
+        findings.requireEqual("metrics of the copy", expected.metrics(), copied.metrics());
         sweep(copy, input, template, setting, expected);
     }
 

@@ -123,7 +123,7 @@ enum Excuse {
         for (Event event : run.log()) {
             String lastWord = event.text().substring(event.text().lastIndexOf(' ') + 1);
             if (event.word().equals("pod-created")) addresses.put(event.node(), addressOf(event));
-            if (!violation.contains("\"who\":\"" + event.node() + "\"")) continue;
+            if (!violation.contains("\"subject\":\"" + event.node() + "\"")) continue;
             if (event.text().startsWith("Connecting to MASTER")) target = lastWord;
             if (event.word().equals("address")) addresses.values().removeIf(event.text()::contains);
         }

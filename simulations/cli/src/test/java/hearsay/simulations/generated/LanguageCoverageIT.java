@@ -122,6 +122,6 @@ class LanguageCoverageIT {
     private static List<Object> observe(Draft draft, Cli cli) {
         Answer answer = cli.ask(draft, List.of());
         return List.of(
-                answer.hash(), answer.figures(), answer.result().getJSONObject("held").toMap());
+                answer.hash(), answer.metrics(), answer.result().getJSONObject("held").toMap());
     }
 }

@@ -16,7 +16,7 @@ record SavedOutcomes(JSONObject json) {
                         .put("seed", run.draft().seed())
                         .put("entries", run.draft().entries())
                         .put("hash", answer.hash())
-                        .put("figures", answer.figures())
+                        .put("figures", answer.metrics())
                         .put("outcomes", outcomes));
     }
 

@@ -149,6 +149,6 @@ final class Variations {
     private void requireSameRun(String change, Answer answer) {
         findings.requireEqual("history of " + change, run.answer().hash(), answer.hash());
         if (run.answer().hash().equals(answer.hash()))
-            findings.requireEqual("metrics of " + change, run.answer().figures(), answer.figures());
+            findings.requireEqual("metrics of " + change, run.answer().metrics(), answer.metrics());
     }
 }

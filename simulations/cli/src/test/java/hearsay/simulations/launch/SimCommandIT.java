@@ -229,8 +229,8 @@ class SimCommandIT {
         assertEquals(0, result.exitCode, result.out);
         for (String name :
                 new String[] {
-                    "diary.txt",
-                    "diary.jsonl",
+                    "events.txt",
+                    "events.jsonl",
                     "shiviz.log",
                     "trace.json",
                     "history.txt",

@@ -113,7 +113,7 @@ class ProtocolCommandIT {
                         "line 3: never = auth-ack",
                         "a.conf:3",
                         "Cluster state changed: fail",
-                        "diary.txt");
+                        "events.txt");
         try (var browser = Browser.start()) {
             browser.open(page.toUri());
             browser.awaitText("table.rules", "<b>A rule</b>");

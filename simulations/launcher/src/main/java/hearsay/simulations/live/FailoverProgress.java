@@ -37,7 +37,7 @@ public record FailoverProgress(ClusterOverview overview, Path directory) {
                     "lacks-votes",
                     EventNames.REFUSES_VOTE);
 
-    /// Returns sentences; none if no master is in trouble.
+    /// Returns sentences; none if every master is healthy.
     public List<String> describe() {
         if (!overview.sentinels().isEmpty()) return describeSentinels();
         var voters =

@@ -223,7 +223,7 @@ public final class LiveSite implements AutoCloseable {
                                         OpenSlots.of(current.cluster.overview()).stream()
                                                 .map(OpenSlots::describe)
                                                 .toList())
-                                .put("trouble", pollError)
+                                .put("error", pollError)
                                 .put("silentLogs", current.cluster.unreadableLogs())
                                 .toString());
             else page.sendKeepAlive();

@@ -9,7 +9,8 @@ import java.util.List;
 /// @param reply the lines of a command's reply that follow it
 /// @param changeCount the number of changes that it reports
 /// @param weight lighter lines are left out first, and those of weight 0 are shown only on request
-/// @param isNotable whether it has a new role, a long trouble of a master, or one that does not end
+/// @param isNotable whether it has a new role, a long disruption of a master, or one that does not
+///   end
 public record Line(
         long nanos,
         String subjects,

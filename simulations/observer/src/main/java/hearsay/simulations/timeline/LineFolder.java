@@ -38,8 +38,8 @@ final class LineFolder {
 
     private final Timeline timeline;
 
-    /// The changes that a reader would miss most: a node's new role, a long trouble of a master,
-    /// and a trouble that does not end.
+    /// The changes that a reader would miss most: a node's new role, a long disruption of a master,
+    /// and a disruption that does not end.
     private final Set<Change> notable =
             Collections.newSetFromMap(new IdentityHashMap<>()); // never iterated
 

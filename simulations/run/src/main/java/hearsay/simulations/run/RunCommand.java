@@ -290,7 +290,7 @@ public class RunCommand implements Callable<Integer> {
                         spec.commandLine().getErr(),
                         finished -> {
                             RealRunReport.print(finished, showAll, out);
-                            JsonReport.put(out, "story", loaded.name());
+                            JsonReport.put(out, "scenario", loaded.name());
                             JsonReport.putAll(out, ResultJson.of(finished.verdict()).members());
                             JsonReport.put(
                                     out,

@@ -187,7 +187,7 @@ public final class WorldComparison {
     /// @param settings the values of the scenario's parameters
     Map<String, Object> toJson(String scenario, Map<String, String> settings) {
         var json = new LinkedHashMap<String, Object>();
-        json.put("story", scenario);
+        json.put("scenario", scenario);
         json.put("settings", settings);
         json.put("distanceTo", reference.world());
         var metrics = new ArrayList<Object>();

@@ -73,7 +73,7 @@ class WorldComparisonTest {
                 new WorldComparison(List.of(world("virtual", 2, i -> i), world("jvms", 1, i -> 7)));
         assertThat(IndentedJson.of(comparison.toJson("kill-master", Map.of("timeout", "2s"))))
                 .contains(
-                        "\"story\": \"kill-master\"",
+                        "\"scenario\": \"kill-master\"",
                         "\"timeout\": \"2s\"",
                         "\"distanceTo\": \"virtual\"",
                         "\"figure\": \"time to first write\"",

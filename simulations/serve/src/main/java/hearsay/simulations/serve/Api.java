@@ -286,7 +286,7 @@ final class Api {
 
     private HttpResponse getLog(Request request) {
         request.fields().rejectUnknown();
-        return HttpResponse.text(groupOf(request).nodes().diary());
+        return HttpResponse.text(groupOf(request).nodes().eventLog());
     }
 
     private @Nullable HttpResponse streamEvents(Request request)

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The end of a study's answer about one setting: the figure that an operator plans with, and the
+/// The end of a study's answer about one setting: the value that an operator plans with, and the
 /// lines to apply.
 public record StudyConclusion(
         Study study, Scenario scenario, List<RunSummary> runs, List<RunRow> rows) {
@@ -45,7 +45,7 @@ public record StudyConclusion(
     /// @param setting names the setting in a sentence
     public List<String> describe(String setting, Outcome outcome, boolean missesGoal) {
         boolean hasPassed = outcome == Outcome.PASSED && !missesGoal;
-        Optional<String> figure =
+        Optional<String> measured =
                 switch (study) {
                     case MEMORY -> describeMemory();
                     case UPGRADE -> describeUpgrade();
@@ -54,11 +54,11 @@ public record StudyConclusion(
                     case MIN_REPLICAS -> describePartition();
                 };
         List<String> text = new ArrayList<>();
-        figure.ifPresent(clause -> text.add("With %s, %s.".formatted(setting, clause)));
+        measured.ifPresent(clause -> text.add("With %s, %s.".formatted(setting, clause)));
         if (hasPassed)
             lines().forEach((file, lines) -> {
                 text.add(
-                        figure.isPresent()
+                        measured.isPresent()
                                 ? "In " + file + ":"
                                 : "For %s, in %s:".formatted(setting, file));
                 lines.forEach(line -> text.add("  " + line));

@@ -38,8 +38,8 @@ final class WorkerGuarantees extends InvariantCheck {
         // Two guarantees may share a metric.
         Map<String, Long> metrics = new TreeMap<>();
         for (var guarantee : history.workerRecords().guarantees()) {
-            metrics.putAll(guarantee.figures(entries));
-            if (guarantee.isLaw()) checkGuarantee(guarantee, entries);
+            metrics.putAll(guarantee.metrics(entries));
+            if (guarantee.isInvariant()) checkGuarantee(guarantee, entries);
         }
         metrics.forEach((name, count) -> addMetric(Metric.count(name, count)));
     }

@@ -25,7 +25,7 @@ public final class BranchData {
                 new JsonObject()
                         .put("at", millis(branch.at().toNanos()))
                         .put("hash", branch.hashBeforeText())
-                        .put("story", ScenarioFormatter.of(branch.scenario()))
+                        .put("scenario", ScenarioFormatter.of(branch.scenario()))
                         .put("faults", faults);
         return new RunData(branch.changed(), command)
                 .addMember("original", new RunData(branch.original(), command).json())

@@ -34,7 +34,7 @@ public final class RuleComparisonData {
         var branchPoint =
                 new JsonObject()
                         .put("at", millis(divergedAt.toNanos()))
-                        .put("story", ScenarioFormatter.of(buggy.result.scenario()))
+                        .put("scenario", ScenarioFormatter.of(buggy.result.scenario()))
                         .put("faults", List.of())
                         .put("rules", List.of(toJson(buggy), toJson(fixed)))
                         .put(

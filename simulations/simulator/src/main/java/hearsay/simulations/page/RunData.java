@@ -130,7 +130,7 @@ public final class RunData implements PageData {
                                 .filter(Metric::wasSeen)
                                 .map(metric -> json(metric, readings.of(metric.id())))
                                 .toList())
-                .put("laws", result.verdicts().stream().map(this::json).toList())
+                .put("invariants", result.verdicts().stream().map(this::json).toList())
                 .putAll(extraMembers)
                 .toString();
     }
@@ -214,13 +214,13 @@ public final class RunData implements PageData {
             case InvariantResult.Unknown unknown ->
                     json.put("verdict", "unknown").put("text", unknown.reason());
             case InvariantResult.Violated violated ->
-                    json.put("verdict", "broken")
+                    json.put("verdict", "violated")
                             .put(
                                     "text",
                                     pods.replacePorts(
                                             result.eventLog().names().replaceIds(violated.text())))
                             .put("t", millis(violated.nanos()))
-                            .put("who", pods.replacePorts(violated.subject()));
+                            .put("subject", pods.replacePorts(violated.subject()));
         };
     }
 }

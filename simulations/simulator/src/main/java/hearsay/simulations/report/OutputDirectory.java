@@ -34,8 +34,8 @@ import java.util.stream.Stream;
 /// |---------------|---------------|
 /// | `story.conf`  | the scenario with its parameters substituted, ready to run again |
 /// | `figures.json`| seed, hash, verdicts, metrics |
-/// | `diary.txt`   | the event log, one event per line |
-/// | `diary.jsonl` | the event log as JSON lines |
+/// | `events.txt`  | the event log, one event per line |
+/// | `events.jsonl`| the event log as JSON lines |
 /// | `shiviz.log`  | for https://bestchai.bitbucket.io/shiviz |
 /// | `trace.json`  | for https://ui.perfetto.dev |
 /// | `history.txt` | every client operation: start, end (seconds), client, operation |
@@ -58,8 +58,8 @@ public final class OutputDirectory {
             List.of(
                     SCENARIO_FILE,
                     METRICS_FILE,
-                    "diary.txt",
-                    "diary.jsonl",
+                    "events.txt",
+                    "events.jsonl",
                     "shiviz.log",
                     "trace.json",
                     "history.txt",
@@ -68,6 +68,10 @@ public final class OutputDirectory {
             List.of(SCENARIO_FILE, METRICS_FILE, "figures.txt", RunsCsv.FILE);
 
     private static final List<String> SUMMARY_FILES = List.of(METRICS_FILE, RunsCsv.FILE);
+
+    /// The files that no release has written without a list of its own files.
+    private static final List<String> ALWAYS_LISTED =
+            List.of(RunsCsv.FILE, RequestsCsv.FILE, "events.txt", "events.jsonl");
 
     /// The subdirectories that `--shrink` and `--at` add to a result.
     private static final List<String> DERIVED_FOLDERS = List.of("smallest", "as-it-is");
@@ -97,8 +101,7 @@ public final class OutputDirectory {
         return new OwnedFiles(
                 directory,
                 name ->
-                        !name.equals(RunsCsv.FILE)
-                                && !name.equals(RequestsCsv.FILE)
+                        !ALWAYS_LISTED.contains(name)
                                 && OwnedFiles.hasNearStart(
                                         directory.resolve(
                                                 name.equals(COMPARISON_FILE) ? name : METRICS_FILE),

@@ -104,7 +104,7 @@ public final class ResultJson {
     }
 
     private static JsonObject describe(Scenario scenario) {
-        var json = new JsonObject().put("story", scenario.name());
+        var json = new JsonObject().put("scenario", scenario.name());
         List<String> assumptions = MemoryResults.assumptions(scenario.world());
         if (!assumptions.isEmpty()) json.put("assumptions", assumptions);
         var servers = scenario.world().servers();
@@ -134,12 +134,12 @@ public final class ResultJson {
     }
 
     private static JsonObject of(InvariantResult verdict) {
-        var json = new JsonObject().put("law", verdict.invariant().name());
+        var json = new JsonObject().put("invariant", verdict.invariant().name());
         return switch (verdict) {
             case InvariantResult.Violated violated ->
-                    json.put("verdict", "broken")
+                    json.put("verdict", "violated")
                             .put("nanos", violated.nanos())
-                            .put("who", violated.subject())
+                            .put("subject", violated.subject())
                             .put("text", violated.text());
             case InvariantResult.Unknown unknown ->
                     json.put("verdict", "unknown").put("text", unknown.reason());

@@ -87,7 +87,7 @@ public record SweepReport(
     public JsonObject toJson() {
         Verdict verdict = results.verdict();
         return new JsonObject()
-                .put("story", title())
+                .put("scenario", title())
                 .put("answer", sentences())
                 .put("decision", decision().toJson())
                 .put("outcome", verdict.outcome().label())

@@ -32,7 +32,7 @@ record LoadReruns(ScaledScenario scenario, Trial first, Function<ScaledScenario,
                     "the result depends on the scale, because it differs between simulating 1 in %s requests and 1 in %s. Lower world.capacity.scale"
                             .formatted(factor, 2 * factor));
         if (factor == 1
-                && mayOweRecoveryToSmallFigures()
+                && mayOweRecoveryToSmallScale()
                 && isContradictedBy(scenario.enlarged(ENLARGEMENT)))
             return found.undecided(
                     "a failover ends the overload, but not with %s times the capacity and rate. Write your real figures, or confirm these with world.capacity.scale = 1"
@@ -42,7 +42,7 @@ record LoadReruns(ScaledScenario scenario, Trial first, Function<ScaledScenario,
 
     /// A read holds as many requests at any capacity. At a low one it takes so long that the master
     /// is replaced, which discards its backlog.
-    private boolean mayOweRecoveryToSmallFigures() {
+    private boolean mayOweRecoveryToSmallScale() {
         CapacityPlan capacity = scenario.written().world().platform().capacity();
         return first.worst.serves()
                 && first.failovers > 0

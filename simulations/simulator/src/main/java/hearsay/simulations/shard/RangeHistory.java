@@ -32,13 +32,13 @@ public final class RangeHistory {
     private final SortedMap<String, Long> errors = new TreeMap<>();
 
     /// @param writes the writes that were sent to it, or its reads if the application never writes
-    /// @param troubled the requests to it that failed or were slow
+    /// @param failedOrSlow the requests to it that failed or were slow
     RangeHistory(
             ShardHistory shards,
             ShardHistory.Range range,
             List<Request> writes,
             List<Request> reads,
-            List<Request> troubled,
+            List<Request> failedOrSlow,
             SelectiveFaults selective,
             BlindSpots blindSpots) {
         this.range = range;
@@ -46,7 +46,7 @@ public final class RangeHistory {
             vacancy.within(shards.startNanos(), shards.healedNanos())
                     .flatMap(part -> confirm(part, writes))
                     .ifPresent(vacancies::add);
-        List<Request> unexplained = unexplainedFailures(troubled);
+        List<Request> unexplained = unexplainedFailures(failedOrSlow);
         fatalByKey = selective.findFatalTimesByKey(unexplained);
         for (Vacancy suspected : selective.suspectVacancies(unexplained, shards))
             if (stopsAll(suspected, writes)) vacancies.add(suspected);
@@ -69,11 +69,11 @@ public final class RangeHistory {
         readDowntime = new Downtime(shards, withoutReads, reads, selective::hasPicked, List.of());
         writeSamples =
                 downtime.sample(
-                        fatal, Selection.of(troubled, this::appliesToWrites), false, selective);
+                        fatal, Selection.of(failedOrSlow, this::appliesToWrites), false, selective);
         readSamples =
                 readDowntime.sample(
                         new Spans(),
-                        Selection.of(troubled, RangeHistory::appliesToReads),
+                        Selection.of(failedOrSlow, RangeHistory::appliesToReads),
                         true,
                         selective);
     }

@@ -79,8 +79,8 @@ final class RequestIndex {
     }
 
     /// Returns the sent requests that failed or were slow.
-    List<Request> troubledOf(int range) {
-        return ranges.get(range).troubled;
+    List<Request> failedOrSlowOf(int range) {
+        return ranges.get(range).failedOrSlow;
     }
 
     int rangeOf(Request request) {
@@ -154,7 +154,7 @@ final class RequestIndex {
         (request.writes() ? range.writes : range.reads).select(position);
         boolean isServed = request.outcome().isServed();
         if (!isServed || request.endNanos() - request.sentNanos() >= Gap.MIN_NANOS)
-            range.troubled.select(position);
+            range.failedOrSlow.select(position);
         if (!isServed) range.clientsWithFailures.set(client);
         if (WaitQueue.hasSlowWait(request)) range.clientsWithSlowWaits.set(client);
         if (!isServed) behindOf(client).add(request.dueNanos(), request.endNanos());
@@ -193,7 +193,7 @@ final class RequestIndex {
     private final class RangeGroups {
         final Selection<Request> writes = newGroup();
         final Selection<Request> reads = newGroup();
-        final Selection<Request> troubled = newGroup();
+        final Selection<Request> failedOrSlow = newGroup();
         final BitSet clientsWithFailures = new BitSet();
         final BitSet clientsWithSlowWaits = new BitSet();
         final Map<Integer, Selection<Request>> byClient = new HashMap<>(); // never iterated

@@ -74,7 +74,7 @@ public final class ServiceHistory {
                             shards.ranges().get(i),
                             writes,
                             reads,
-                            index.troubledOf(i),
+                            index.failedOrSlowOf(i),
                             selective,
                             blindSpots));
         }

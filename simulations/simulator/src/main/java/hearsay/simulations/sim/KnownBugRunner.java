@@ -200,7 +200,7 @@ final class KnownBugRunner {
         out.flush();
         var json =
                 new JsonObject()
-                        .put("story", knownBug.name())
+                        .put("scenario", knownBug.name())
                         .put("seedsReproducedWithOldRule", withBug)
                         .put("seedsReproducedWithFixedRule", withFix)
                         .put(

@@ -349,7 +349,7 @@ public final class ReplayCommand implements Callable<Integer> {
         if (readRecordedField(directory, ResultJson.REAL_TIME) != null)
             throw usageError(
                     "This run was on real processes, so it cannot be replayed. Its event log is "
-                            + directory.resolve("diary.txt")
+                            + directory.resolve("events.txt")
                             + ".");
         String servers = readRecordedField(directory, ResultJson.SERVERS);
         if (servers != null

@@ -73,7 +73,7 @@ record RunEvidence(EventLog log, StepReport steps, long startNanos) {
                             server.getValue(),
                             ISO_8859_1));
         String events = new EventLogFormatter(log.names()).of(log.entries());
-        files.add(Files.writeString(directory.resolve("diary.txt"), events));
+        files.add(Files.writeString(directory.resolve("events.txt"), events));
         return files;
     }
 

@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 ///
 /// | file          | contents |
 /// |---------------|------------|
-/// | `diary.txt`   | one event per line, see [EventLogFormatter] |
-/// | `diary.jsonl` | machine-readable, see [JsonLinesWriter] |
+/// | `events.txt`  | one event per line, see [EventLogFormatter] |
+/// | `events.jsonl`| machine-readable, see [JsonLinesWriter] |
 /// | `shiviz.log`  | for https://bestchai.bitbucket.io/shiviz, see [ShivizWriter] |
 /// | `trace.json`  | for https://ui.perfetto.dev, see [TraceWriter] |
 /// | `7000.log`    | the log of each real server |
@@ -47,10 +47,10 @@ public final class EventLogFiles {
         List<EventLogEntry> entries = eventLog.entries();
         List<DeliveredMessage> deliveries =
                 traffic.orInferredFrom(eventLog).deliveredBetweenNodes();
-        try (BufferedWriter file = Files.newBufferedWriter(directory.resolve("diary.txt"))) {
+        try (BufferedWriter file = Files.newBufferedWriter(directory.resolve("events.txt"))) {
             new EventLogFormatter(names).write(entries, entry -> true, file);
         }
-        try (BufferedWriter file = Files.newBufferedWriter(directory.resolve("diary.jsonl"))) {
+        try (BufferedWriter file = Files.newBufferedWriter(directory.resolve("events.jsonl"))) {
             new JsonLinesWriter(names).write(entries, file);
         }
         try (BufferedWriter file = Files.newBufferedWriter(directory.resolve("shiviz.log"))) {

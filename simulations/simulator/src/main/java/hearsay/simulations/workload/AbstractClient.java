@@ -217,7 +217,7 @@ abstract class AbstractClient implements OperationExecutor {
         closed = true;
         for (var operation : new ArrayList<>(inFlight)) operation.abandon();
         if (redis != null && clientNumber != Operation.READ_BACK)
-            history.addHandledErrors(redis.metrics().troubles());
+            history.addHandledErrors(redis.metrics().errors());
         if (redis != null) redis.close();
         if (reader != null) reader.close();
         var library = library();

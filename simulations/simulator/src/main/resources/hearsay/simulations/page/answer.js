@@ -7,7 +7,7 @@ import { answerOf, detailsOf } from "hearsay/verdict";
 // The figures that a reader asks for first, if they are not zero.
 export const FIRST = ["failover", "outage", "lost acknowledged writes", "refused operations", "operations without answer", "latency median", "latency p99", "MOVED replies", "ASK replies", "TRYAGAIN replies"];
 
-const VERDICTS = { held: "held", broken: "VIOLATED", unknown: "unknown", "not exercised": "not exercised", "not observable": "not observable" };
+const VERDICTS = { held: "held", violated: "VIOLATED", unknown: "unknown", "not exercised": "not exercised", "not observable": "not observable" };
 
 // Logs, live clusters and comparisons have no verdict, only sentences.
 export function showAnswer(run, moment, box, toggleTheme, table) {
@@ -23,14 +23,14 @@ export function showAnswer(run, moment, box, toggleTheme, table) {
 
 function figures(run, moment) {
   const all = run.figures ?? [];
-  const broken = (run.laws ?? []).filter((law) => ["broken", "unknown"].includes(law.verdict));
-  const laws = broken.length
-    ? broken.map((law) => make("button", { type: "button", className: "chip bad", title: law.text ?? "", onclick: () => law.t !== undefined && moment.goTo(law.t) }, make("b", {}, VERDICTS[law.verdict]), ` ${law.name}`))
+  const failed = (run.invariants ?? []).filter((invariant) => ["violated", "unknown"].includes(invariant.verdict));
+  const chips = failed.length
+    ? failed.map((invariant) => make("button", { type: "button", className: "chip bad", title: invariant.text ?? "", onclick: () => invariant.t !== undefined && moment.goTo(invariant.t) }, make("b", {}, VERDICTS[invariant.verdict]), ` ${invariant.name}`))
     : run.result
       ? [make("span", { className: "chip" }, run.result.counts)]
       : [];
   if (all.length === 0) return "";
-  return make("div", { className: "figures" }, ...laws, details(run, moment));
+  return make("div", { className: "figures" }, ...chips, details(run, moment));
 }
 
 // The same format as Unit.format in Java. A figure that is a range brings its own text.
@@ -51,17 +51,17 @@ function size(value, [unit, ...larger]) {
 
 export function details(run, moment) {
   const figureRows = (run.figures ?? []).map((figure) => make("tr", {}, make("td", {}, figure.name), make("td", { className: "number" }, amount(figure)), make("td", { className: "hint" }, figure.remark ?? "")));
-  const lawRows = (run.laws ?? []).map((law) => {
-    const when = law.t === undefined ? "" : make("button", { type: "button", onclick: () => moment.goTo(law.t) }, `at ${clock(law.t)}, ${law.who}`);
-    const text = law.text ? make("pre", {}, law.text) : "";
-    return make("tr", { className: law.verdict }, make("td", {}, VERDICTS[law.verdict]), make("td", {}, make("b", {}, law.name), make("div", {}, law.says), text, when));
+  const invariantRows = (run.invariants ?? []).map((invariant) => {
+    const when = invariant.t === undefined ? "" : make("button", { type: "button", onclick: () => moment.goTo(invariant.t) }, `at ${clock(invariant.t)}, ${invariant.subject}`);
+    const text = invariant.text ? make("pre", {}, invariant.text) : "";
+    return make("tr", { className: invariant.verdict }, make("td", {}, VERDICTS[invariant.verdict]), make("td", {}, make("b", {}, invariant.name), make("div", {}, invariant.says), text, when));
   });
   const faultRows = (run.result?.faults ?? []).map((fault) => make("tr", {}, make("td", {}, fault.fault), make("td", { className: "number" }, `hits: ${fault.hits}`), make("td", { className: "hint" }, fault.whyNoEffect)));
   return make(
     "details",
     {},
     make("summary", {}, "All metrics and invariants"),
-    make("div", { className: "tables" }, make("table", {}, ...figureRows, ...faultRows), make("table", {}, ...lawRows)),
+    make("div", { className: "tables" }, make("table", {}, ...figureRows, ...faultRows), make("table", {}, ...invariantRows)),
   );
 }
 

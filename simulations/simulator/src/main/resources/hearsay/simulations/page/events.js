@@ -1,4 +1,4 @@
-// The diary, line by line. However long it is, only the lines that are seen exist.
+// The event log, line by line. However long it is, only the lines that are seen exist.
 
 import { clock } from "hearsay/axis";
 import { explained, make } from "hearsay/dom";

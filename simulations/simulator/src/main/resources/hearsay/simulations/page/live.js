@@ -27,7 +27,7 @@ export function listen(begin, more, notice) {
       return;
     }
     const data = JSON.parse(event.data);
-    notice(data.trouble);
+    notice(data.error);
     if (has) more(data);
     else if (data.selves.length > 0) {
       has = true;
@@ -60,7 +60,7 @@ export class Live {
     this.#moment = moment;
     this.#orders = new Orders(run, moment, server, box);
     this.#console = new Console(run, moment, server, picture);
-    this.#earlierFault = run.troubles().at(-1);
+    this.#earlierFault = run.faultEvents().at(-1);
     box.querySelector(".whatif").before(this.#console.element);
     box.append(new ClientFaults(server).element);
     document.body.classList.add("live");
@@ -97,7 +97,7 @@ export class Live {
     const { end } = this.#run;
     if (!this.#moment.follows) return;
     const fault = this.#earlierFault;
-    const isKept = fault && end - fault.time < LONGEST_SHOWN && fault === this.#run.troubles().at(-1);
+    const isKept = fault && end - fault.time < LONGEST_SHOWN && fault === this.#run.faultEvents().at(-1);
     this.#moment.show(Math.max(0, Math.min(end - SHOWN, isKept ? fault.time - 5000 : end)), end, true);
     this.#moment.goTo(end, true);
   }

@@ -73,7 +73,6 @@ const KINDS = {
   migrates: { shape: polygon([-1, -0.8], [0.2, -0.8], [1, 0], [0.2, 0.8], [-1, 0.8]), colour: "accent", says: "atomic slot migration", means: "One side of an atomic slot migration enters a state. Point at it to read which." },
   migrated: { shape: tick, line: true, colour: "good", says: "slots have moved", means: "An atomic migration has succeeded: all its slots have changed owner at once." },
   unmigrated: { shape: cross, line: true, colour: "doubt", says: "migration failed", means: "An atomic migration has failed or was cancelled; the reason is shown next to it. The source keeps the slots." },
-  broken: { shape: star, colour: "bad", says: "violates an invariant", means: "Something happened that must never happen." },
   other: { shape: (draw, x, y, r) => draw.arc(x, y, r * 0.35, 0, 7), colour: "muted", says: "anything else", means: "Point at it to read what happened." },
 };
 
@@ -87,12 +86,12 @@ const OF_WORDS = {
   elected: "elected", takeover: "elected", "becomes-master": "promotion",
   sdown: "sdown", odown: "odown", "sentinel-elected": "leads", "sentinel-orders-promotion": "orders", repoints: "orders", demotes: "orders", "sentinel-gives-up": "stalls",
   "probe-failed": "probe", "probe-kill": "probeKill", "grace-period-over": "probeKill", "pod-deleted": "deleted", "back-off": "held", "eviction-refused": "held", "pod-ready": "ready",
-  "state-fail": "refuses", "state-ok": "serves", "broken-law": "broken",
+  "state-fail": "refuses", "state-ok": "serves",
   "migration-success": "migrated", "migration-failed": "unmigrated", "migration-cancelled": "unmigrated",
 };
 
 // What matters most is drawn last, over the rest.
-const ORDER = ["other", "migrates", "migrated", "unmigrated", "probe", "held", "ready", "serves", "refuses", "unreachable", "orders", "promotion", "sdown", "suspects", "asks", "votes", "stalls", "denies", "heals", "starts", "joins", "leaves", "odown", "leads", "failed", "apart", "hit", "paused", "elected", "promoted", "killed", "deleted", "probeKill", "broken"];
+const ORDER = ["other", "migrates", "migrated", "unmigrated", "probe", "held", "ready", "serves", "refuses", "unreachable", "orders", "promotion", "sdown", "suspects", "asks", "votes", "stalls", "denies", "heals", "starts", "joins", "leaves", "odown", "leads", "failed", "apart", "hit", "paused", "elected", "promoted", "killed", "deleted", "probeKill"];
 
 export const kindOf = (word) => OF_WORDS[word] ?? (word.startsWith("migration-") ? "migrates" : "other");
 

@@ -39,7 +39,7 @@ export class Moment {
     this.stop = () => {};
     // A recovery shows only over the whole time of the load.
     [this.from, this.to] = run.loads ? [run.begin, endOfLoad(run.loads, run.clients) ?? run.end] : run.telling();
-    this.time = run.troubles()[0]?.time ?? run.begin;
+    this.time = run.faultEvents()[0]?.time ?? run.begin;
     if (!isAlone) return;
     this.#read();
     addEventListener("hashchange", () => this.#read());

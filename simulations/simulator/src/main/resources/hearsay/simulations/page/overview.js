@@ -62,7 +62,7 @@ export class Overview {
     let last = -9;
     for (const event of this.#run.events) {
       const kind = kindOf(event.word);
-      if (!["killed", "paused", "apart", "elected", "broken"].includes(kind)) continue;
+      if (!["killed", "paused", "apart", "elected"].includes(kind)) continue;
       const x = this.#x(event.time);
       if (x - last < 2) continue;
       last = x;

@@ -52,7 +52,7 @@ function sameness(run, before, names) {
 }
 
 function tellParting(run, same, box) {
-  const { at, faults, hash, story, rules, bug } = run.branch;
+  const { at, faults, hash, scenario, rules, bug } = run.branch;
   if (rules) {
     box.append(
       make("p", { className: "sentences" }, make("strong", {}, bug.says), " ", make("a", { href: bug.address }, "Bug report")),
@@ -61,7 +61,7 @@ function tellParting(run, same, box) {
     return;
   }
   if (same) box.append(make("p", { className: "sentences" }, make("strong", {}, same)));
-  const file = make("a", { href: `data:text/plain;charset=utf-8,${encodeURIComponent(story)}`, download: "what-if.conf" }, "Save it as a scenario");
+  const file = make("a", { href: `data:text/plain;charset=utf-8,${encodeURIComponent(scenario)}`, download: "what-if.conf" }, "Save it as a scenario");
   box.append(
     make("p", {}, "The same seed, and until ", make("b", {}, clock(at)), ` the same history${hash ? ` (hash ${hash})` : ""}. From then on also `, make("code", {}, faults.join("; ")), "."),
     make("p", {}, ...(run.token ? [make("a", { href: `/${location.hash}` }, "Back to the original run"), " · "] : []), file, ", and run it again: ", make("code", {}, "./hearsay replay what-if.conf")),

@@ -22,7 +22,7 @@ export function lastUpTo(rows, time, place = 0) {
 }
 
 // What somebody did to the world, rather than a node itself.
-const TROUBLES = new Set(["crash", "power-cut", "pause", "worker-pauses", "partition", "fault", "gave-up", "manual-failover", "pod-deleted"]);
+const FAULT_EVENTS = new Set(["crash", "power-cut", "pause", "worker-pauses", "partition", "fault", "gave-up", "manual-failover", "pod-deleted"]);
 
 const APART = { partition: 1, heal: -1 };
 
@@ -246,21 +246,21 @@ export class Run {
   }
 
   // What somebody did to the nodes, from the begin on.
-  troubles() {
-    return this.events.filter((event) => TROUBLES.has(event.word) && event.time >= this.begin);
+  faultEvents() {
+    return this.events.filter((event) => FAULT_EVENTS.has(event.word) && event.time >= this.begin);
   }
 
-  // The part of the run that a reader wants to see first: from before the first trouble until clients are served
-  // again; all of it if there was no trouble, or much.
+  // The part of the run that a reader wants to see first: from before the first fault until clients are served
+  // again; all of it if there was no fault, or many.
   telling() {
     if (this.focus) {
       const [from, to] = this.focus;
       const margin = (to - from) * 0.2 + 1000;
       return [Math.max(this.begin, from - margin), Math.min(this.end, to + margin)];
     }
-    const troubles = this.troubles();
-    if (troubles.length === 0) return [this.begin, this.end];
-    const first = troubles[0].time;
+    const faults = this.faultEvents();
+    if (faults.length === 0) return [this.begin, this.end];
+    const first = faults[0].time;
     const outages = (this.shards ?? []).flatMap((shard) => shard.outages);
     outages.push(...(this.breaches ?? []));
     const over = outages.filter(([from]) => from < first + 30000).map(([, to]) => to);

@@ -1,5 +1,5 @@
 // What nodes wait for, so that a reader sees it coming: a node that gets no answer will suspect the other one, and a
-// replica will ask for votes when its delay is over. The diary tells of both when they happen; the waiting is before that.
+// replica will ask for votes when its delay is over. The event log tells of both when they happen; the waiting is before that.
 
 import { lasting } from "hearsay/axis";
 

@@ -31,7 +31,7 @@ class VerdictTest {
         assertThat(verdict.held()).containsEntry("replicas-equal-master", 3L);
         assertThat(verdict.counts()).isEqualTo("9 invariants held; 14 were not exercised");
         assertThat(ResultJson.of(run).toString())
-                .doesNotContain("\"law\":\"sums-stay\"")
+                .doesNotContain("\"invariant\":\"sums-stay\"")
                 .contains("\"outcome\":\"passed\"");
     }
 

@@ -51,7 +51,7 @@ class EventLogFormatterTest {
             fixture.at(2_000 + i).note("7001", WorldEvent.of("votes", "" + i));
         fixture.at(2_500).note("7001", new LogLine("10 changes in 60 seconds. Saving..."));
         fixture.at(2_600).note("7001", Level.WARNING, WorldEvent.of("elected", "wins epoch 7"));
-        fixture.at(3_000).note("world", WorldEvent.of("broken-law", "two masters of slot 0"));
+        fixture.at(3_000).note("world", WorldEvent.of("violation", "two masters of slot 0"));
         fixture.at(4_000).note("7000", WorldEvent.of(WorldEvent.RESUME, "goes on"));
         fixture.at(5_000).note("7000", WorldEvent.of("follows", "follows 7003"));
 
@@ -63,7 +63,7 @@ class EventLogFormatterTest {
                                    … 2 lines
                             2.002  7001      votes            2
                             2.600  7001      elected          wins epoch 7
-                            3.000  world     broken-law       two masters of slot 0
+                            3.000  world     violation        two masters of slot 0
                             4.000  7000      resume           goes on
                                    … 1 line
                         """);

@@ -39,11 +39,11 @@ class WorldEventLogTest {
                         "7000 follows");
         // Either order is possible: a replica may learn of the failure before it suspects the node
         // itself.
-        assertThat(read("diary.txt"))
+        assertThat(read("events.txt"))
                 .containsPattern("suspects +suspects 7000")
                 .containsPattern("failed +declares 7000 failed");
-        assertThat(read("diary.txt")).contains("votes for 7003 in epoch 7", "takes slots 0-5460");
-        assertThat(read("diary.jsonl").lines())
+        assertThat(read("events.txt")).contains("votes for 7003 in epoch 7", "takes slots 0-5460");
+        assertThat(read("events.jsonl").lines())
                 .allMatch(line -> line.startsWith("{\"nanos\":") && line.endsWith("}"))
                 .anyMatch(
                         line -> line.contains("\"details\":{\"candidate\":\"7003\",\"epoch\":7}"));
@@ -117,7 +117,7 @@ class WorldEventLogTest {
     }
 
     private List<String> eventTypes(String... nodes) throws Exception {
-        return read("diary.txt")
+        return read("events.txt")
                 .lines()
                 .map(line -> line.strip().split(" +"))
                 .filter(columns -> List.of(nodes).contains(columns[1]))
@@ -127,7 +127,7 @@ class WorldEventLogTest {
 
     private Map<String, String> readLogFiles() throws Exception {
         Map<String, String> files = new LinkedHashMap<>();
-        for (String name : List.of("diary.txt", "diary.jsonl", "shiviz.log", "trace.json"))
+        for (String name : List.of("events.txt", "events.jsonl", "shiviz.log", "trace.json"))
             files.put(name, read(name));
         return files;
     }

@@ -90,7 +90,7 @@ class SentinelClientInVirtualTimeTest {
         assertThat(client.master()).isEqualTo(endpoint(6380));
         assertThat(await(client.send("SET", "foo", "1"))).isEqualTo(new Reply.Status("OK"));
         assertThat(replica.requests()).contains("SET foo 1");
-        assertThat(client.metrics().troubles()).isEmpty();
+        assertThat(client.metrics().errors()).isEmpty();
     }
 
     @Test

@@ -89,7 +89,7 @@ class KitIT {
         var successor = cluster.awaitFailover(slot);
         assertThat(successor).isNotEqualTo(dead);
         assertThat(successor.call("GET", "basket").text()).isEqualTo("apples");
-        assertThat(cluster.diary())
+        assertThat(cluster.eventLog())
                 .contains(dead.port() + "  --- killed")
                 .contains("is sent SET basket apples");
     }

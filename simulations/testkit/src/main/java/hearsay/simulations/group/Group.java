@@ -697,7 +697,7 @@ public abstract class Group
     }
 
     @Override
-    public String diary() {
+    public String eventLog() {
         return backend.eventLogText();
     }
 

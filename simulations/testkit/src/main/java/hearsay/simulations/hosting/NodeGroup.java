@@ -103,7 +103,7 @@ public interface NodeGroup extends AutoCloseable {
     void awaitBlocked(int port, int clients, Duration timeout);
 
     /// Returns the event log, one line per event.
-    String diary();
+    String eventLog();
 
     /// Returns a snapshot of all current keys, for [#reset].
     Object keys();

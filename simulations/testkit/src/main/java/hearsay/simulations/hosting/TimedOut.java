@@ -24,7 +24,7 @@ public final class TimedOut extends RuntimeException {
         return state;
     }
 
-    public String diary() {
+    public String eventLog() {
         return eventLog;
     }
 }

@@ -266,7 +266,7 @@ public abstract class Nodes implements AutoCloseable {
     /// Returns the event log so far: seconds since the start, a port and Redis' log line,
     /// interleaved with the most recent client commands.
     public String eventLog() {
-        return group().diary();
+        return group().eventLog();
     }
 
     /// Copies the log of each process to `PORT.log` in a directory. The JUnit extension does so
@@ -288,11 +288,6 @@ public abstract class Nodes implements AutoCloseable {
                     "these nodes run in the test's JVM, so they have no %s; add jvms to their annotation, or start them with Processes"
                             .formatted(wanted));
         return ((Launching.Source) group()).launched().orElseThrow();
-    }
-
-    /// The released name of [#eventLog].
-    public String diary() {
-        return eventLog();
     }
 
     /// Stops all nodes and releases their threads, ports and files.
@@ -324,7 +319,7 @@ public abstract class Nodes implements AutoCloseable {
         try {
             return action.get();
         } catch (TimedOut e) {
-            throw new ClusterTimeout(String.valueOf(e.getMessage()), e.state(), e.diary());
+            throw new ClusterTimeout(String.valueOf(e.getMessage()), e.state(), e.eventLog());
         }
     }
 

@@ -31,7 +31,7 @@ final class GroupEventLogIT {
                                                     cluster::describeState));
             assertThat(timeout).hasMessage("timed out after 1 ms, waiting until hell freezes over");
             assertThat(timeout.state()).contains(port + "  ok, master of [0-16383]");
-            assertThat(timeout.diary()).contains(Integer.toString(port)).contains("SET a 1");
+            assertThat(timeout.eventLog()).contains(Integer.toString(port)).contains("SET a 1");
         }
     }
 }
