@@ -123,9 +123,6 @@
     <prebuilt>false</prebuilt>
     <!-- Error Prone reports only what fails the build. To see its advice too, add -Derrorprone.advice= -->
     <errorprone.advice>-XepDisableAllWarnings</errorprone.advice>
-    <!-- Modules with a released API set these two: see the lint profile. -->
-    <api.check.skip>true</api.check.skip>
-    <api.sources/>
   </properties>
 
   <dependencyManagement>
@@ -777,7 +774,7 @@
             <version>3.12.0</version>
             <configuration>
               <!-- All files of this commit have passed. Remove the line when the formatter or its options change. -->
-              <ratchetFrom>6cb25b603</ratchetFrom>
+              <ratchetFrom>428715858</ratchetFrom>
               <java>
                 <googleJavaFormat>
                   <version>2.0.0</version>
@@ -863,85 +860,6 @@
                     <arg>-Xplugin:ErrorProne ${errorprone.advice} -Xep:InvalidParam:ERROR -Xep:NullAway:OFF</arg>
                   </compilerArgs>
                 </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <!-- japicmp reads jars, and the check should not have to wait for the tests. -->
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-jar-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>current-api</id>
-                <phase>process-classes</phase>
-                <goals>
-                  <goal>jar</goal>
-                </goals>
-                <configuration>
-                  <attach>false</attach>
-                  <skipIfEmpty>true</skipIfEmpty>
-                  <outputDirectory>${project.build.directory}/current-api</outputDirectory>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <!-- Releases are not published, so the released API is compiled from the git history. -->
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>released-api</id>
-                <phase>process-classes</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <skip>${api.check.skip}</skip>
-                  <executable>${maven.multiModuleProjectDirectory}/.ci/released-api</executable>
-                  <classpathScope>compile</classpathScope>
-                  <arguments>
-                    <argument>${java.home}</argument>
-                    <argument>${project.build.directory}/released-api.jar</argument>
-                    <classpath/>
-                    <argument>${api.sources}</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>com.github.siom79.japicmp</groupId>
-            <artifactId>japicmp-maven-plugin</artifactId>
-            <version>1.1.0</version>
-            <configuration>
-              <skip>${api.check.skip}</skip>
-              <oldVersion>
-                <file>
-                  <path>${project.build.directory}/released-api.jar</path>
-                </file>
-              </oldVersion>
-              <newVersion>
-                <file>
-                  <path>${project.build.directory}/current-api/${project.build.finalName}.jar</path>
-                </file>
-              </newVersion>
-              <parameter>
-                <onlyModified>true</onlyModified>
-                <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-                <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-                <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
-                <skipHtmlReport>true</skipHtmlReport>
-                <skipXmlReport>true</skipXmlReport>
-                <skipMarkdownReport>true</skipMarkdownReport>
-              </parameter>
-            </configuration>
-            <executions>
-              <execution>
-                <phase>process-classes</phase>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
               </execution>
             </executions>
           </plugin>

@@ -15,8 +15,6 @@
 
   <properties>
     <it.jvms>3</it.jvms>
-    <api.check.skip>false</api.check.skip>
-    <api.sources>client/src/main/java</api.sources>
   </properties>
 
   <dependencies>

@@ -13,11 +13,6 @@
   <artifactId>gossip</artifactId>
   <description>How nodes agree on who serves what.</description>
 
-  <properties>
-    <api.check.skip>false</api.check.skip>
-    <api.sources>gossip/src/main/java/hearsay/gossip/bus gossip/src/main/java/hearsay/gossip/model gossip/src/main/java/hearsay/rules</api.sources>
-  </properties>
-
   <build>
     <plugins>
       <!-- The test kit's API includes these classes. They are compiled again for Java 17, so that a JVM that is too

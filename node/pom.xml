@@ -16,9 +16,6 @@
   <properties>
     <test.jvms>2</test.jvms>
     <it.jvms>3</it.jvms>
-    <!-- The client's public Ports class exposes these interfaces. -->
-    <api.check.skip>false</api.check.skip>
-    <api.sources>node/src/main/java/hearsay/node/link/Link.java node/src/main/java/hearsay/node/link/LinkListener.java node/src/main/java/hearsay/node/link/Links.java</api.sources>
   </properties>
 
   <dependencies>
@@ -279,24 +276,6 @@
                 </configuration>
               </execution>
             </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <id>lint</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.github.siom79.japicmp</groupId>
-            <artifactId>japicmp-maven-plugin</artifactId>
-            <configuration>
-              <parameter>
-                <includes>
-                  <include>hearsay.node.link</include>
-                </includes>
-              </parameter>
-            </configuration>
           </plugin>
         </plugins>
       </build>

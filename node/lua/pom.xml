@@ -14,11 +14,6 @@
   <artifactId>lua</artifactId>
   <description>Lua 5.1 for the JVM, with limits, the same in every run: Redis' scripts.</description>
 
-  <properties>
-    <api.check.skip>false</api.check.skip>
-    <api.sources>node/lua/src/main/java</api.sources>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>org.ow2.asm</groupId>

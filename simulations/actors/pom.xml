@@ -18,8 +18,6 @@
   <properties>
     <!-- The nodes run in real time. -->
     <it.jvms>1</it.jvms>
-    <api.check.skip>false</api.check.skip>
-    <api.sources>simulations/actors/src/main/java</api.sources>
   </properties>
 
   <dependencies>

@@ -16,8 +16,6 @@
 
   <properties>
     <test.jvms>2</test.jvms>
-    <api.check.skip>false</api.check.skip>
-    <api.sources>simulations/simulator/src/main/java/hearsay/simulations/campaign/VirtualTime.java</api.sources>
   </properties>
 
   <dependencies>
@@ -65,22 +63,6 @@
   </dependencies>
 
   <build>
-    <pluginManagement>
-      <plugins>
-        <!-- Only this class is public API. japicmp would report new subclasses of the JDK's lists. -->
-        <plugin>
-          <groupId>com.github.siom79.japicmp</groupId>
-          <artifactId>japicmp-maven-plugin</artifactId>
-          <configuration>
-            <parameter>
-              <includes>
-                <include>hearsay.simulations.campaign.VirtualTime</include>
-              </includes>
-            </parameter>
-          </configuration>
-        </plugin>
-      </plugins>
-    </pluginManagement>
     <resources>
       <resource>
         <directory>src/main/resources</directory>

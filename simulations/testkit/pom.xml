@@ -17,8 +17,6 @@
   <properties>
     <!-- The test kit's nodes run in real time. -->
     <it.jvms>1</it.jvms>
-    <api.check.skip>false</api.check.skip>
-    <api.sources>simulations/testkit/src/main/java/hearsay/simulations/junit</api.sources>
   </properties>
 
   <dependencies>

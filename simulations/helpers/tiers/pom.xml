@@ -12,7 +12,7 @@
   </parent>
 
   <artifactId>test-tiers</artifactId>
-  <description>Annotations for the test tiers, the lookup of programs that tests need, and the CPU time of tests.</description>
+  <description>Annotations for the test tiers, the lookup of programs and stored data that tests need, and the CPU time of tests.</description>
 
   <dependencies>
     <dependency>

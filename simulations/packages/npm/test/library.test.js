@@ -35,6 +35,36 @@ test("a group reports its commands, nodes, events and unmatched faults", async (
   for await (const event of events) assert.ok(event.id > 1);
 });
 
+test("call takes a database, and returns bytes that are not text", async () => {
+  const group = await server.single({ server: "model" });
+  await group.call(["SETBIT", "bits", 0, 1], undefined, { database: 1 });
+
+  assert.deepEqual([...(await group.call(["GET", "bits"], undefined, { database: 1 }))], [0x80]);
+  assert.equal(await group.call(["GET", "bits"]), null);
+});
+
+test("a fault lists the connections and commands that it affected", async () => {
+  const group = await server.single();
+  const fault = await group.inject("drop-reply", { command: "INCR", times: 1 });
+  await once(connectSocket(group.port, group.host).end("INCR orders\r\n").resume(), "close");
+
+  const { required, connections, commands } = await fault.status();
+  assert.deepEqual([required, connections.length, commands.length], [true, 1, 1]);
+});
+
+test("a group lists its doubts and caveats", async () => {
+  const group = await server.single();
+  assert.deepEqual((await group.doubts()).map(({ name, about }) => [name, about]), [["no-application", "group"]]);
+
+  const client = connectSocket(group.port, group.host);
+  client.write("INCR orders\r\n");
+  await once(client, "data");
+  client.destroy();
+  await group.inject("crash");
+
+  assert.deepEqual((await group.caveats()).map((caveat) => [caveat.name, caveat.followsLastCommand]), [["unseen-attempt", true]]);
+});
+
 test("bad input names the field", async () => {
   await assert.rejects(server.cluster({ masters: 0 }), (error) => error instanceof HearsayError && error.field === "masters");
 });

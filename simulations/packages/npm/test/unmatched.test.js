@@ -102,21 +102,28 @@ for (const [runner, prelude] of Object.entries(PRELUDES)) {
   });
 }
 
-test("a caveat warns, and does not fail a strict test", async () => {
+test("a caveat warns, and fails only the level all, unless it is accepted", async () => {
   const source = `${PRELUDES["node:test"]}
     import { once } from "node:events";
     import { createConnection } from "node:net";
-    helped("late", async (hearsay) => {
-      const group = await hearsay.single();
+    async function crashLate(group) {
       const socket = createConnection(group.port, group.host);
       socket.write("PING\\r\\n");
       await once(socket, "data");
       socket.destroy();
       await group.inject("crash");
+    }
+    helped("late", async (hearsay) => crashLate(await hearsay.single()));
+    helped("accepted", async (hearsay) => {
+      const group = await hearsay.single();
+      group.acceptDoubt("unseen-attempt");
+      await crashLate(group);
     });`;
 
   const { passed, output } = await runTests("node:test", source, server, { HEARSAY_STRICT: "true" });
+  const all = await runTests("node:test", source, server, { HEARSAY_STRICT: "all" });
 
-  assert.deepEqual(passed, ["late"], output);
+  assert.deepEqual(passed, ["late", "accepted"], output);
+  assert.deepEqual([all.failed, all.passed], [["late"], ["accepted"]], all.output);
   assert.match(output, /cannot tell whether a fault reached/);
 });

@@ -32,6 +32,44 @@ def test_a_group_reports_its_commands_nodes_events_and_unmatched_faults(hearsay)
     assert any("silence" in event.text for event in events)
 
 
+def test_call_takes_a_database_and_returns_bytes_that_are_not_text(hearsay):
+    group = hearsay.single()
+    group.call("SETBIT", "bits", 0, 1, database=1)
+    assert (group.call("GET", "bits", database=1), group.call("GET", "bits")) == (b"\x80", None)
+
+
+def test_a_fault_lists_the_connections_and_commands_that_it_affected(hearsay):
+    group = hearsay.single()
+    fault = group.inject("drop-reply", command="INCR", times=1)
+    with socket.create_connection(group.seeds[0]) as client:
+        client.sendall(b"INCR orders\r\n")
+        assert client.recv(10) == b""
+    status = fault.status()
+    assert (status.required, len(status.connections), len(status.commands)) == (True, 1, 1)
+
+
+def test_a_group_lists_its_doubts_and_caveats(hearsay):
+    group = hearsay.single()
+    assert [(doubt.name, doubt.about) for doubt in group.doubts()] == [("no-application", "group")]
+
+    with socket.create_connection(group.seeds[0]) as client:
+        client.sendall(b"INCR orders\r\n")
+        assert client.recv(10) == b":1\r\n"
+    group.inject("crash")
+    assert [(caveat.name, caveat.follows_last_command) for caveat in group.caveats()] == [("unseen-attempt", True)]
+
+
+def test_lose_writes_is_an_async_context_manager(async_hearsay):
+    async def main():
+        group = await async_hearsay.managed(down_after=60)
+        await group.call("SET", "orders", 1)
+        async with group.lose_writes() as lost:
+            await group.call("INCR", "orders")
+        assert (lost.count, await group.call("GET", "orders")) == (1, "1")
+
+    asyncio.run(main())
+
+
 def test_options_are_translated(hearsay):
     group = hearsay.managed(down_after="5s")
     group.inject("failover", old_connections="readonly")

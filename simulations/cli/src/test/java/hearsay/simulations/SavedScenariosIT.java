@@ -3,6 +3,7 @@ package hearsay.simulations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.tiers.ComputeOnly;
+import hearsay.tiers.StoredData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,9 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ComputeOnly
 class SavedScenariosIT {
 
-    private static final Path OLDER = Path.of("src/test/resources/released/6e5424234/saved");
-    private static final Path NEWER = Path.of("src/test/resources/released/8fc7ff73a/saved");
-    private static final Path FORMAT_1 = Path.of("src/test/resources/released/6cb25b603/saved");
+    private static final Path OLDER = StoredData.path("scenarios/6e5424234");
+    private static final Path FORMAT_1 = StoredData.path("scenarios/6cb25b603");
 
     private final Path directory;
 
@@ -26,10 +26,22 @@ class SavedScenariosIT {
         this.directory = directory;
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "e13f11ed/failover-time.conf",
+                "6dde047e/kill-master.conf",
+                "d8e96002/failover-time.conf",
+                "8fc7ff73a/blocked-client.conf"
+            })
+    void scenario_without_a_format_still_passes(String name) {
+        CliResult.run("sim", StoredData.path("scenarios/" + name).toString()).assertSuccess();
+    }
+
     /// Each limit is far from the release's result, so another history does not change the exit
     /// code. `dns-young-cache` meets its limit only if the resolver's cache is new at the start.
     @ParameterizedTest
-    @CsvFileSource(resources = "/released/6cb25b603/exit-codes.csv")
+    @CsvFileSource(files = "../stored/scenarios/6cb25b603/exit-codes.csv")
     void scenario_of_format_1_keeps_its_exit_code(String name, int exitCode) {
         String file = FORMAT_1.resolve(name).toString();
 
@@ -55,9 +67,10 @@ class SavedScenariosIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"all-replicas", "all-follow.conf"})
+    @ValueSource(
+            strings = {"results/8fc7ff73a-all-replicas", "scenarios/8fc7ff73a/all-follow.conf"})
     void each_node_is_needed_in_a_newer_folder_and_where_nothing_tells(String name) {
-        assertNeedsEach(NEWER.resolve(name));
+        assertNeedsEach(StoredData.path(name));
     }
 
     @Test

@@ -134,6 +134,18 @@ class ActorGroupsIT extends ActorFixture {
     }
 
     @Test
+    void sentinel_promotes_the_replica_of_a_killed_master() {
+        var group =
+                ActorSentinels.spawn(
+                        testKit, 1, 1, "sentinel down-after-milliseconds mymaster 2000");
+        var replica = group.replica();
+
+        group.kill(group.master());
+
+        assertThat(group.awaitFailoverWithin(Duration.ofMinutes(1))).isEqualTo(replica);
+    }
+
+    @Test
     void failover_without_a_majority_fails_with_that_reason() {
         var cluster = ActorCluster.spawn(testKit, 2, 1, NO_FAILURES);
         cluster.kill(cluster.master(0));

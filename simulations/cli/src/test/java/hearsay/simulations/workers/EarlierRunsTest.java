@@ -57,7 +57,7 @@ class EarlierRunsTest {
     }
 
     private static String lastRunOf(String commit) throws IOException {
-        Path journal = Path.of("src/test/resources/released", commit, "sweep/sweep.journal");
+        Path journal = Path.of("../stored/sweeps", commit, "sweep/sweep.journal");
         String line = Files.readAllLines(journal).getLast();
         return line.substring(line.indexOf('{'));
     }

@@ -1,5 +1,5 @@
-/// Assigns tests to tiers, and finds the programs that they need. CONTRIBUTING.md describes the
-/// tiers.
+/// Assigns tests to tiers, and finds the programs and stored data that they need. CONTRIBUTING.md
+/// describes the tiers.
 @NullMarked
 package hearsay.tiers;
 

@@ -3,6 +3,7 @@ package hearsay.simulations.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.tiers.StoredData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,11 +20,7 @@ class AgentDirectoryTest {
     /// The sample's key belongs to a group that only ever ran on loopback addresses.
     @Test
     void opens_as_commit_6dde047e_wrote_it() throws IOException {
-        for (String file : List.of("hosts", "ca.crt", "ca.key"))
-            try (var sample = getClass().getResourceAsStream("released/agent/" + file)) {
-                Files.copy(sample, path.resolve(file));
-            }
-        var directory = new AgentDirectory(path);
+        var directory = new AgentDirectory(StoredData.copy("agents/6dde047e", path));
 
         var self = new KnownHost("b", new HostAddress("127.0.0.1", 13012));
         var other = new KnownHost("a", new HostAddress("127.0.0.1", 13010));

@@ -25,6 +25,7 @@ import hearsay.simulations.workers.Coordinator;
 import hearsay.simulations.workers.InProcessSimulator;
 import hearsay.simulations.workers.Simulator;
 import hearsay.tiers.ExternalTools;
+import hearsay.tiers.StoredData;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -46,8 +47,6 @@ import org.junit.jupiter.api.io.TempDir;
 class DistributedCampaignIT {
 
     private static final SeedRange SEEDS = new SeedRange(1, 5);
-
-    private static final String RELEASED_DATABASE = "tiny-600675cea106.mv.db";
 
     private final Path directory;
     private final TestGroup group;
@@ -176,14 +175,14 @@ class DistributedCampaignIT {
     /// Commit 6dde047e wrote the journal, which is cut off in its fourth entry. Its model had other
     /// timing, so a database with today's results shows that seeds can also match.
     @Test
-    void seeds_of_a_released_journal_are_compared_and_never_trusted() throws Exception {
+    void seeds_of_a_stored_journal_are_compared_and_never_trusted() throws Exception {
         group.found();
         Path matching =
                 Files.move(writeJournal(3, 5), group.journals().resolve("tiny-ba9876543210.mv.db"));
-        Path released = group.journals().resolve("tiny-0123456789ab.seeds");
-        try (var sample = getClass().getResourceAsStream("released/tiny.seeds")) {
-            Files.copy(sample, released);
-        }
+        Path stored =
+                StoredData.copy(
+                        "campaigns/6dde047e/tiny.seeds",
+                        group.journals().resolve("tiny-0123456789ab.seeds"));
 
         assertThat(resume()).isEqualTo(localReport());
 
@@ -192,7 +191,7 @@ class DistributedCampaignIT {
         assertThat(messages.toString())
                 .contains(
                         "has 3 readable seeds",
-                        "0 of 3" + same + released,
+                        "0 of 3" + same + stored,
                         "2 of 2" + same + matching);
     }
 
@@ -201,10 +200,9 @@ class DistributedCampaignIT {
     @Test
     void database_of_another_commit_is_read_whole_compared_and_kept() throws Exception {
         group.found();
-        Path file = Files.createDirectories(group.journals()).resolve(RELEASED_DATABASE);
-        try (var sample = getClass().getResourceAsStream("released/" + RELEASED_DATABASE)) {
-            Files.copy(sample, file);
-        }
+        Path file =
+                StoredData.copy("campaigns/f9cae336", group.journals())
+                        .resolve("tiny-600675cea106.mv.db");
         byte[] contents = Files.readAllBytes(file);
         Path damaged = Files.writeString(file.resolveSibling("tiny-0123456789ab.mv.db"), "junk");
 

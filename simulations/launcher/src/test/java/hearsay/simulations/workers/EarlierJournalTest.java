@@ -6,8 +6,8 @@ import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.runner.SeedResult;
+import hearsay.tiers.StoredData;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -32,10 +32,8 @@ class EarlierJournalTest {
     void seed_is_the_same_if_it_has_the_stored_verdicts_and_the_hash_or_metrics(
             long hash, int operationCount, String violated, int sameCount, @TempDir Path directory)
             throws IOException {
-        try (var sample =
-                getClass().getResourceAsStream("/hearsay/simulations/hosts/released/tiny.seeds")) {
-            Files.copy(sample, directory.resolve("tiny-0123456789ab.seeds"));
-        }
+        StoredData.copy(
+                "campaigns/6dde047e/tiny.seeds", directory.resolve("tiny-0123456789ab.seeds"));
         var spec = new CampaignSpec("tiny", "", 1, "", List.of());
         var journal = EarlierJournal.findAll(CampaignJournal.of(directory, spec), spec).getFirst();
         var verdict = new InvariantResult.Violated(new Invariant(violated, ""), "", 0, "");

@@ -50,6 +50,19 @@ final class WriteLossIT {
     }
 
     @Test
+    void the_loss_lists_the_connections_and_commands_of_the_application() {
+        try (var primary = ManagedPrimary.start();
+                var jedis = new Jedis(primary.master().host(), primary.master().port(), 30_000)) {
+            var loss = primary.loseWrites();
+            jedis.incr("n");
+
+            assertThat(loss.failover()).isEqualTo(1);
+            assertThat(loss.connections()).hasSize(1);
+            assertThat(loss.commands()).hasSize(1);
+        }
+    }
+
+    @Test
     @HearsayManagedPrimary
     void the_count_includes_writes_that_race_with_the_injection(ManagedPrimary primary)
             throws InterruptedException {

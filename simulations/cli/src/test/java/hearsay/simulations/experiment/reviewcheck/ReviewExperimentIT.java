@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.node.host.FreePorts;
 import hearsay.simulations.Launcher;
 import hearsay.tiers.Soak;
+import hearsay.tiers.StoredData;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,10 +21,9 @@ class ReviewExperimentIT {
 
     @Test
     void fatal_machine_loss_matches_between_simulation_and_redis() throws Exception {
-        Path file = directory.resolve("nodes.txt");
-        try (var nodes = getClass().getResourceAsStream("/released/cluster-nodes.txt")) {
-            Files.copy(java.util.Objects.requireNonNull(nodes), file);
-        }
+        Path file =
+                StoredData.copy(
+                        "places/6dde047e/cluster-nodes.txt", directory.resolve("nodes.txt"));
         var output = new StringWriter();
         int exitCode =
                 Launcher.commandLine()
