@@ -66,11 +66,11 @@ public final class AotWorkloads {
         require("kill", port, dir);
         require("restart", port, dir, "--timeout=" + timeout);
         require("wait", "healthy", dir, "--timeout=" + timeout);
-        run("commands", "start", dir);
+        run("log", "start", dir);
         run("fault", "drop-reply", "--command=INCR", "--times=1", dir, "--json");
         run("fault", "list", dir);
-        run("commands", "list", dir);
-        run("commands", "stop", dir);
+        run("log", "list", dir);
+        run("log", "stop", dir);
         run("heal", dir);
         run("--help");
     }

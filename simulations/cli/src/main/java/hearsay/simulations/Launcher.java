@@ -6,10 +6,9 @@ import hearsay.simulations.clients.ClientsCommand;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.ProgramName;
-import hearsay.simulations.experiment.ExperimentCommand;
+import hearsay.simulations.experiment.DevCommand;
 import hearsay.simulations.explain.ExplainCommand;
 import hearsay.simulations.hosts.HostCommand;
-import hearsay.simulations.hosts.HostsCommand;
 import hearsay.simulations.launch.AddCommand;
 import hearsay.simulations.launch.CommandLines;
 import hearsay.simulations.launch.CommandLogCommand;
@@ -97,20 +96,8 @@ public final class Launcher {
                     Launcher.TestkitCommand.class,
                     CompletionCommand.class,
                     TrainCommand.class,
-                    SeedsCommand.class);
-
-    /// Commands that were released at the top level, where they remain as hidden aliases.
-    private static final List<Class<?>> MOVED =
-            List.of(
-                    CommandLogCommand.class,
-                    AddCommand.class,
-                    RemoveCommand.class,
-                    ReshardCommand.class,
-                    RebalanceCommand.class,
-                    FixCommand.class,
-                    ExperimentCommand.class,
-                    ClaimsCommand.class,
-                    ClientsCommand.class);
+                    SeedsCommand.class,
+                    CommandLogCommand.class);
 
     /// A command that only groups others.
     private record Noun(String name, String description, String example, List<Class<?>> commands) {}
@@ -195,30 +182,16 @@ public final class Launcher {
         var root = new CommandLine(new Launcher());
         for (Class<?> command : COMMANDS)
             if (hasName(command, isWanted)) root.addSubcommand(command);
-        if (isWanted.test("log")) root.addSubcommand(renamed("log", CommandLogCommand.class));
         for (Noun noun : NOUNS) if (isWanted.test(noun.name())) root.addSubcommand(group(noun));
-        if (isWanted.test("hosts"))
-            root.addSubcommand(hidden(renamed("hosts", HostsCommand.class)));
         if (isWanted.test("run")) root.addSubcommand(RunCommand.class);
-        if (isWanted.test("dev")) root.addSubcommand(dev());
-        for (Class<?> command : MOVED)
-            if (hasName(command, isWanted)) root.addSubcommand(hidden(new CommandLine(command)));
+        if (isWanted.test("dev")) root.addSubcommand(DevCommand.class);
         return root;
-    }
-
-    private static CommandLine hidden(CommandLine alias) {
-        alias.getCommandSpec().usageMessage().hidden(true);
-        return alias;
     }
 
     private static boolean hasName(Class<?> command, Predicate<String> isWanted) {
         Command names = command.getAnnotation(Command.class);
         for (String alias : names.aliases()) if (isWanted.test(alias)) return true;
         return isWanted.test(names.name());
-    }
-
-    private static CommandLine renamed(String name, Class<?> command) {
-        return new CommandLine(command).setCommandName(name);
     }
 
     private static CommandLine group(Noun noun) {
@@ -232,17 +205,6 @@ public final class Launcher {
         var group = new CommandLine(spec);
         for (Class<?> command : noun.commands()) group.addSubcommand(command);
         return group;
-    }
-
-    /// Returns the subcommands of `experiment`.
-    private static CommandLine dev() {
-        Class<?>[] tools = ExperimentCommand.class.getAnnotation(Command.class).subcommands();
-        return group(
-                new Noun(
-                        "dev",
-                        "Benchmarks Hearsay, and checks its accuracy against real servers.",
-                        "compare failovers",
-                        List.of(tools)));
     }
 
     private static CommandLine configure(CommandLine root) {

@@ -21,7 +21,7 @@ class CommandOptionsTest {
         List<String> patterns = rows().stream().map(row -> row[1]).toList();
 
         assertThat(commandNames())
-                .contains("protocol", "experiment measure")
+                .contains("check protocol", "dev measure")
                 .allMatch(name -> patterns.contains(name + " *"), "has a line in options/commands");
     }
 
@@ -32,20 +32,17 @@ class CommandOptionsTest {
                 assertThat(OPTIONS.resolve(file + ".options")).exists();
     }
 
-    /// Returns all commands and their aliases, under the names by which the script looks them up.
+    /// Returns all commands and their aliases. Those of a group count one by one.
     private static Set<String> commandNames() {
         Set<String> names = new TreeSet<>();
         for (var command : Launcher.commandLine().getSubcommands().entrySet()) {
+            String name = command.getKey();
             Set<String> children = command.getValue().getSubcommands().keySet();
-            switch (command.getKey()) {
+            switch (name) {
                 case "node", "sentinel" -> {}
-                case "cluster", "check" -> names.addAll(children);
-                case "log" -> names.add("commands");
-                case "run", "dev", "experiment" -> {
-                    names.add("experiment");
-                    children.forEach(child -> names.add("experiment " + child));
-                }
-                default -> names.add(command.getKey());
+                case "cluster", "check", "dev" ->
+                        children.forEach(child -> names.add(name + " " + child));
+                default -> names.add(name);
             }
         }
         return names;

@@ -25,7 +25,7 @@ class FlagsTest {
                 .values()
                 .forEach(command -> collectLabels(command, labels));
 
-        assertThat(labels).containsKey("--parallel").doesNotContainKeys("--threads", "--at-once");
+        assertThat(labels).containsKey("--parallel");
         labels.values().removeIf(kinds -> kinds.size() == 1);
         assertThat(labels.keySet()).as("%s", labels).isEqualTo(SEVERAL_FORMS);
     }
@@ -42,20 +42,12 @@ class FlagsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "sim calm --threads 3 --all, --parallel, 3",
-        "experiment --at-once=3 calm, --parallel, 3",
-        "experiment histories --at-once 3, --parallel, 3",
-        "experiment kill-master --out runs.json, --out-file, runs.json",
-        "fix --key node.key --tls, --cert-key, node.key",
-        "replay 1 calm --from 5s, --since, 5s",
-        "fault silence --user app, --client-user, app",
-        "up --real=7001 --masters 3, --real-ports, 7001",
         "sim --strict calm, --strict, true",
         "sim calm --strict, --strict, true",
-        "sim --strict=false calm, --strict, false",
-        "clients --watch 12s ioredis, --recovery-timeout, 12s"
+        "sim --strict=false calm, --strict, false"
     })
-    void a_released_flag_sets_the_current_one(String line, String flag, String value) {
+    void a_flag_with_an_optional_value_does_not_take_the_next_word(
+            String line, String flag, String value) {
         String[] arguments = line.split(" ", -1);
         var path = Launcher.commandLineFor(arguments).parseArgs(arguments).asCommandLineList();
 

@@ -65,7 +65,7 @@ class JsonOutputTest {
 
     @Test
     void text_goes_to_standard_error() {
-        var result = JsonResult.run("claims");
+        var result = JsonResult.run("check", "claims");
 
         assertThat(result.json().query("/claims/0/id")).isNotNull();
         assertThat(result.errors()).contains("Test one:");

@@ -27,10 +27,10 @@ class UsageErrorsTest {
                 "fault drop-replies",
                 "fault delay-reply",
                 "fault silence --command INCRR",
-                "commands start --capacity 0",
+                "log start --capacity 0",
                 "up --cluster maybe",
                 "up --sentinels 3 --jvms 1",
-                "reshard --port 70000 --to 1 --slots 1",
+                "cluster reshard --port 70000 --to 1 --slots 1",
                 "review --port 1 --cacert x"
             })
     void usage_error_exits_with_2(String command) {
@@ -49,6 +49,17 @@ class UsageErrorsTest {
         "protocol, check protocol",
         "check protocl, check protocol",
         "statsu, status",
+        "add, cluster add",
+        "remove 7000, cluster remove",
+        "reshard --to 7001 --slots 1, cluster reshard",
+        "rebalance, cluster rebalance",
+        "fix, cluster fix",
+        "clients jedis, check clients",
+        "claims, check claims",
+        "claim R01, check claim",
+        "commands start, log",
+        "hosts --drain b, host list",
+        "experiment kill-master, run",
         "simulate kill-master, sim"
     })
     void unknown_command_suggests_the_listed_one_that_it_means(String typed, String meant) {
@@ -57,6 +68,43 @@ class UsageErrorsTest {
         assertThat(result.exitCode()).isEqualTo(2);
         assertThat(result.output())
                 .contains("Did you mean: " + ProgramName.NAME + " " + meant + "\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "sim calm --threads 3 --all, --parallel",
+        "sim --law sums-stay=off calm, --invariant",
+        "run --at-once=3 calm, --parallel",
+        "dev migration --out runs.json, --out-file",
+        "cluster fix --key node.key --tls, --cert-key",
+        "replay 1 calm --from 5s, --since",
+        "fault silence --user app, --client-user",
+        "log list --user app, --client-user",
+        "check clients --watch 12s ioredis, --recovery-timeout",
+        "host list --drain b, hearsay host drain",
+        "host list --remove=b, hearsay host remove"
+    })
+    void unknown_option_suggests_the_one_that_it_means(String typed, String meant) {
+        var result = CliResult.run(typed.split(" ", -1));
+
+        assertThat(result.exitCode()).isIn(2, 64);
+        assertThat(result.output()).contains("Did you mean: " + meant + "\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--real 7001", "--real=7001"})
+    void unknown_directive_of_up_suggests_the_option_that_it_means(String option) {
+        var result = CliResult.run(("up --dir " + directory + " " + option).split(" ", -1));
+
+        assertThat(result.exitCode()).isEqualTo(2);
+        assertThat(result.output()).contains("Did you mean: --real-ports");
+    }
+
+    @Test
+    void an_option_that_the_command_lacks_is_not_suggested() {
+        assertThat(CliResult.run("status", "--threads", "2").output())
+                .startsWith("Unknown options")
+                .doesNotContain("--parallel");
     }
 
     @Test
@@ -83,8 +131,8 @@ class UsageErrorsTest {
         "--driver missing.conf, there is no such file",
         "--situation none-*, matches no situation",
         "--settings best, --settings must be",
-        "--watch 5, --recovery-timeout: '5' is not a duration",
-        "--watch 1s, --recovery-timeout must be a time",
+        "--recovery-timeout 5, --recovery-timeout: '5' is not a duration",
+        "--recovery-timeout 1s, --recovery-timeout must be a time",
         "--parallel 0, --parallel must be",
         "--compare missing.json, expected the results.json",
         "--server /no/such/server, There is no program",
@@ -93,7 +141,7 @@ class UsageErrorsTest {
         "--port 7000, --port needs --app"
     })
     void bad_arguments_of_clients_are_usage_errors(String arguments, String message) {
-        var result = CliResult.run(("clients " + arguments).split(" ", -1));
+        var result = CliResult.run(("check clients " + arguments).split(" ", -1));
 
         assertThat(result.exitCode()).as(result.output()).isEqualTo(2);
         assertThat(result.output()).contains(message);

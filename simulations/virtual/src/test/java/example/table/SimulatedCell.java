@@ -16,10 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Runs one cell of the client table on simulated threads, with the harness, the driver and the
-/// judges of `hearsay clients`.
+/// judges of `hearsay check clients`.
 public final class SimulatedCell {
 
-    /// The defaults of `hearsay clients`.
+    /// The defaults of `hearsay check clients`.
     private static final Limits LIMITS =
             new Limits(Duration.ofSeconds(90), Duration.ofSeconds(75), 1, 100);
 

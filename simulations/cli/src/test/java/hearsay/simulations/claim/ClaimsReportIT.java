@@ -58,6 +58,7 @@ class ClaimsReportIT {
                 Launcher.commandLine()
                         .setOut(new PrintWriter(output))
                         .execute(
+                                "check",
                                 "claims",
                                 "C10",
                                 "C06",

@@ -37,8 +37,8 @@ class MeasuredClaimsIT {
         return UNTIMED_CLAIMS.stream().sorted();
     }
 
-    /// The verdicts of timed claims depend on the machine, so `./hearsay claims --all` reports them
-    /// and no test asserts them.
+    /// The verdicts of timed claims depend on the machine, so `./hearsay check claims --all`
+    /// reports them and no test asserts them.
     @ParameterizedTest(name = "{0}")
     @MethodSource("timed")
     void timed_claim_measures_all_metrics_in_its_answer(String id) throws InterruptedException {

@@ -44,7 +44,7 @@ class KillMasterIT {
         Path file = directory.resolve("runs.json");
         String output =
                 run(
-                        "experiment",
+                        "dev",
                         "kill-master",
                         "--tls",
                         "--runs",
@@ -55,7 +55,7 @@ class KillMasterIT {
                         "240",
                         "--port",
                         Integer.toString(PORT),
-                        "--out",
+                        "--out-file",
                         file.toString());
         assertThat(output)
                 .contains(
@@ -166,11 +166,11 @@ class KillMasterIT {
         var arguments =
                 new ArrayList<>(
                         List.of(
-                                "experiment",
+                                "dev",
                                 command,
                                 "--on=redis-server",
                                 "--runs=1",
-                                "--out=" + file));
+                                "--out-file=" + file));
         arguments.addAll(List.of(options));
         assertThat(run(arguments.toArray(String[]::new))).endsWith("exit 0");
         return Files.readString(file);
@@ -195,16 +195,16 @@ class KillMasterIT {
 
     @Test
     void rejects_invalid_options_before_starting_nodes() {
-        assertThat(run("experiment", "kill-master", "--masters", "2"))
+        assertThat(run("dev", "kill-master", "--masters", "2"))
                 .isEqualTo(
                         "--masters must be at least 3, so that a majority is left to vote.\nexit 1");
-        assertThat(run("experiment", "kill-master", "--cut-replication", "2000"))
+        assertThat(run("dev", "kill-master", "--cut-replication", "2000"))
                 .contains("--cut-replication must be from 0 to less than --node-timeout")
                 .endsWith("exit 1");
-        assertThat(run("experiment", "kill-master", "--runs", "0"))
+        assertThat(run("dev", "kill-master", "--runs", "0"))
                 .contains("'--runs': must be at least 1, but was 0")
                 .endsWith("exit 2");
-        assertThat(run("experiment")).contains("Missing the scenario").endsWith("exit 64");
+        assertThat(run("run")).contains("Missing the scenario").endsWith("exit 64");
     }
 
     private static String run(String... arguments) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("hearsay experiment --on network")
+@DisplayName("hearsay run --on network")
 class NetworkFaultExperimentIT {
 
     private static final int PORT = FreePorts.reserveRangeWithBuses(6);
@@ -52,13 +52,7 @@ class NetworkFaultExperimentIT {
 
         int exitCode =
                 commandLine.execute(
-                        "experiment",
-                        file.toString(),
-                        "--on",
-                        "network",
-                        "--all",
-                        "--port",
-                        "" + PORT);
+                        "run", file.toString(), "--on", "network", "--all", "--port", "" + PORT);
 
         assertThat(output.toString())
                 .contains(

@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs a short scenario on real JVMs with `hearsay experiment`: one master is killed and
-/// restarted, and another is paused briefly.
+/// Runs a short scenario on real JVMs with `hearsay run`: one master is killed and restarted, and
+/// another is paused briefly.
 class ProcessExperimentIT {
 
     private static final int PORT = FreePorts.reserveRangeWithBuses(6);
@@ -43,7 +43,7 @@ class ProcessExperimentIT {
         Path outputDir = directory.resolve("out");
         String output =
                 run(
-                        "experiment",
+                        "run",
                         file.toString(),
                         "--on",
                         "jvms",
@@ -103,7 +103,7 @@ class ProcessExperimentIT {
 
         String output =
                 run(
-                        "experiment",
+                        "run",
                         file.toString(),
                         "--on=redis-server",
                         "--port=" + FreePorts.reserveRangeWithBuses(6),
@@ -116,40 +116,31 @@ class ProcessExperimentIT {
 
     @Test
     void rejects_unsupported_scenarios_and_options_before_launch() {
-        assertThat(run("experiment", "partition-minority", "--on", "jvms"))
+        assertThat(run("run", "partition-minority", "--on", "jvms"))
                 .contains(
                         "isolate does not work with JVMs (--on jvms), because it needs clients on machines of their own",
                         "hearsay sim partition-minority")
                 .endsWith("exit 64");
-        assertThat(run("experiment", "random-faults", "--on", "jvms")).endsWith("exit 64");
-        assertThat(run("experiment", "pause-mastr"))
+        assertThat(run("run", "random-faults", "--on", "jvms")).endsWith("exit 64");
+        assertThat(run("run", "pause-mastr"))
                 .contains("pause-mastr", "pause-master")
                 .endsWith("exit 64");
-        assertThat(run("experiment", "pause-master", "--set", "paus=1s")).endsWith("exit 64");
-        assertThat(run("experiment", "pause-master", "--on", "moon"))
+        assertThat(run("run", "pause-master", "--set", "paus=1s")).endsWith("exit 64");
+        assertThat(run("run", "pause-master", "--on", "moon"))
                 .contains(
                         "--on must be virtual, jvms, redis-server, mixed, network or network-jvms, but was 'moon'.")
                 .endsWith("exit 64");
-        assertThat(run("experiment", "pause-master", "--on", "virtual,moon"))
+        assertThat(run("run", "pause-master", "--on", "virtual,moon"))
                 .contains(
                         "--on must be virtual, jvms, redis-server, mixed, network or network-jvms, but was 'moon'.")
                 .endsWith("exit 64");
-        assertThat(
-                        run(
-                                "experiment",
-                                "pause-master",
-                                "--on",
-                                "virtual",
-                                "--seeds",
-                                "5",
-                                "--runs",
-                                "2"))
+        assertThat(run("run", "pause-master", "--on", "virtual", "--seeds", "5", "--runs", "2"))
                 .contains("--runs does not apply to --seeds")
                 .endsWith("exit 64");
-        assertThat(run("experiment", "sentinel-failover.conf", "--on", "virtual,mixed"))
+        assertThat(run("run", "sentinel-failover.conf", "--on", "virtual,mixed"))
                 .contains("it needs Sentinels")
                 .endsWith("exit 64");
-        assertThat(run("experiment", "pause-master", "--runs", "0")).endsWith("exit 64");
+        assertThat(run("run", "pause-master", "--runs", "0")).endsWith("exit 64");
     }
 
     private static String run(String... arguments) {

@@ -103,13 +103,14 @@ class AkkaClusterIT {
                 for (String ending : List.of("--roll-back", "--finish")) {
                     assertThat(
                                     hearsay.require(
-                                            "reshard --slot 3300 --to %s --hold --yes", port + 1))
+                                            "cluster reshard --slot 3300 --to %s --hold --yes",
+                                            port + 1))
                             .contains("after moving 10 keys");
                     assertThat(hearsay.run("status"))
                             .contains(
                                     "Slot 3300 is half moved from %s to %s."
                                             .formatted(port, port + 1));
-                    hearsay.require("reshard %s --yes", ending);
+                    hearsay.require("cluster reshard %s --yes", ending);
                     try (var owner =
                             new Jedis(
                                     "127.0.0.1",
@@ -123,7 +124,7 @@ class AkkaClusterIT {
             }
             load.get();
         }
-        assertThat(hearsay.run("reshard --finish --yes"))
+        assertThat(hearsay.run("cluster reshard --finish --yes"))
                 .contains("No slot is half moved")
                 .endsWith("exit 1");
         awaitAgreement();

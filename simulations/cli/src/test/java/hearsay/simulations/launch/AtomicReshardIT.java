@@ -31,17 +31,17 @@ class AtomicReshardIT {
                     .endsWith("exit 0");
             assertThat(callInDatabase1(PORT, "SET", "b", "kept")).isEqualTo("OK"); // Slot 3300.
 
-            assertThat(run("reshard --method key-by-key --slot 3300 --yes --to " + target))
+            assertThat(run("cluster reshard --method key-by-key --slot 3300 --yes --to " + target))
                     .contains("it has keys outside database 0", "No slot is half moved")
                     .endsWith("exit 1");
-            assertThat(run("reshard --slot 3000-3999 --yes --to " + target))
+            assertThat(run("cluster reshard --slot 3000-3999 --yes --to " + target))
                     .contains("Moved 1000 slots")
                     .endsWith("exit 0");
             assertThat(callInDatabase1(PORT + 1, "GET", "b")).isEqualTo("kept");
-            assertThat(run("rebalance --yes --method atomic"))
+            assertThat(run("cluster rebalance --yes --method atomic"))
                     .contains("Moved ")
                     .endsWith("exit 0");
-            assertThat(run("fix")).startsWith("Nothing is wrong");
+            assertThat(run("cluster fix")).startsWith("Nothing is wrong");
         } finally {
             assertThat(run("down --purge")).endsWith("exit 0");
         }
@@ -56,7 +56,7 @@ class AtomicReshardIT {
 
     private String run(String line) {
         List<String> args = new ArrayList<>(List.of(line.split(" ")));
-        args.addAll(1, List.of("--dir", directory.resolve("cluster").toString()));
+        args.addAll(List.of("--dir", directory.resolve("cluster").toString()));
         var output = new StringWriter();
         var commandLine = Launcher.commandLine();
         commandLine.setOut(new PrintWriter(output, true)).setErr(new PrintWriter(output, true));

@@ -18,7 +18,7 @@ record ClusterCommands(Path directory) {
         var commandLine = Launcher.commandLine();
         commandLine.setOut(new PrintWriter(output, true)).setErr(new PrintWriter(output, true));
         List<String> args = new ArrayList<>(List.of(line.formatted(values).split(" ", -1)));
-        args.add(1, "--dir=" + directory);
+        args.add("--dir=" + directory);
         int exitCode = commandLine.execute(args.toArray(String[]::new));
         return output + "exit " + exitCode;
     }

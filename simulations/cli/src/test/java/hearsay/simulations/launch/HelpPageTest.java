@@ -53,12 +53,13 @@ class HelpPageTest {
             if (!listed.contains(name)) assertThat(help).containsPattern("\\b" + name + "\\b");
     }
 
-    /// Finds a hidden alias after the program's name, or after a placeholder for it.
+    /// Finds a subcommand without its group after the program's name, or after a placeholder for
+    /// it.
     @Test
-    void messages_name_no_command_that_the_help_hides() throws IOException {
-        var hiddenAlias =
+    void messages_name_a_subcommand_with_its_group() throws IOException {
+        var ungrouped =
                 Pattern.compile(
-                        "(NAME\\s*\\+ \"|%(\\d\\$)?s|\\./hearsay|NAME}) (add|remove|reshard|rebalance|fix|experiment|claim)[ %\"`]");
+                        "(NAME\\s*\\+ \"|%(\\d\\$)?s|\\./hearsay|NAME}) (add|remove|reshard|rebalance|fix|claim)[ %\"`]");
         List<String> found = new ArrayList<>();
         for (Path sources : Checkout.sourceDirectories()) {
             if (!Files.isDirectory(sources.resolve("main"))) continue;
@@ -66,7 +67,7 @@ class HelpPageTest {
                 for (Path file :
                         files.filter(each -> each.toString().matches(".*[.](java|conf|js)"))
                                 .toList())
-                    hiddenAlias
+                    ungrouped
                             .matcher(Files.readString(file).replaceAll("(?m)^\\s*//.*", ""))
                             .results()
                             .forEach(match -> found.add(file.getFileName() + ": " + match.group()));
@@ -134,8 +135,7 @@ class HelpPageTest {
 
     @Test
     void experiment_help_has_one_line_per_subcommand() {
-        var experiment =
-                Objects.requireNonNull(Launcher.commandLine().getSubcommands().get("experiment"));
+        var experiment = Objects.requireNonNull(Launcher.commandLine().getSubcommands().get("dev"));
         var list =
                 experiment
                         .getUsageMessage()
@@ -148,8 +148,7 @@ class HelpPageTest {
 
     @Test
     void every_experiment_has_help_option() {
-        var experiment =
-                Objects.requireNonNull(Launcher.commandLine().getSubcommands().get("experiment"));
+        var experiment = Objects.requireNonNull(Launcher.commandLine().getSubcommands().get("dev"));
         assertThat(experiment.getSubcommands().values())
                 .isNotEmpty()
                 .allSatisfy(entry -> assertThat(entry.getUsageMessage()).contains("--help"));

@@ -41,7 +41,7 @@ class InterruptedJsonIT {
                                 "sim",
                                 "short.conf",
                                 "--seeds=1..100000",
-                                "--threads=1",
+                                "--parallel=1",
                                 "--json");
                 var cpuTime = Duration.ofSeconds(seconds);
                 Eventually.holdsWithin(
@@ -83,6 +83,7 @@ class InterruptedJsonIT {
             Process reshard =
                     processes.start(
                             "reshard",
+                            "cluster",
                             "reshard",
                             dir,
                             "--from=" + source,

@@ -37,7 +37,7 @@ class InterruptedMigrationIT {
         processes = new CliProcesses(directory);
         shell = processes.startShell();
         require("up --on=redis-server --replicas=0 --port=" + SOURCE);
-        require("add");
+        require("cluster add");
         for (String tag : TAGS) call(SOURCE, "MSET {%s}a 1 {%s}b 2".formatted(tag, tag));
     }
 
@@ -55,8 +55,8 @@ class InterruptedMigrationIT {
     /// have followed, and leaves each slot one step further than the one before it.
     @Test
     void killed_rollback_resumes_in_its_direction_from_every_step() throws Exception {
-        require("reshard --slot=0-6 --hold --yes --to=" + EMPTY);
-        interrupt(Process::destroyForcibly, "reshard --roll-back --yes");
+        require("cluster reshard --slot=0-6 --hold --yes --to=" + EMPTY);
+        interrupt(Process::destroyForcibly, "cluster reshard --roll-back --yes");
         String sourceId = call(SOURCE, "CLUSTER MYID");
         String targetId = call(EMPTY, "CLUSTER MYID");
         migrateSlotsFrom(1, SOURCE, EMPTY);
@@ -70,14 +70,15 @@ class InterruptedMigrationIT {
         setSlotsFrom(5, SOURCE, "NODE " + sourceId);
         setSlotsFrom(6, EMPTY, "NODE " + sourceId);
 
-        assertThat(require("reshard --roll-back --yes --port=" + OTHER)).contains("Resuming");
+        assertThat(require("cluster reshard --roll-back --yes --port=" + OTHER))
+                .contains("Resuming");
 
         assertRolledBack();
         assertThat(call(EMPTY, "INFO replication")).contains("role:master");
         try (var target = new Jedis("127.0.0.1", EMPTY, 60_000)) {
             assertThat(target.configGet("cluster-allow-replica-migration")).containsValue("yes");
         }
-        assertThat(shell.types("reshard --roll-back --yes"))
+        assertThat(shell.types("cluster reshard --roll-back --yes"))
                 .contains("No slot is half moved")
                 .endsWith("exit 1");
     }
@@ -85,11 +86,11 @@ class InterruptedMigrationIT {
     @Test
     void abandoned_rollback_does_not_decide_the_direction_of_a_later_one() throws Exception {
         call(SOURCE, "MSET {b}a 1 {b}b 2");
-        require("reshard --slot=3300 --hold --yes --to=" + OTHER);
-        interrupt(Process::destroyForcibly, "reshard --roll-back --yes");
-        assertThat(require("reshard --finish --yes")).contains("rollback is abandoned");
+        require("cluster reshard --slot=3300 --hold --yes --to=" + OTHER);
+        interrupt(Process::destroyForcibly, "cluster reshard --roll-back --yes");
+        assertThat(require("cluster reshard --finish --yes")).contains("rollback is abandoned");
 
-        assertThat(shell.types("reshard --roll-back --yes"))
+        assertThat(shell.types("cluster reshard --roll-back --yes"))
                 .contains("No slot is half moved")
                 .endsWith("exit 1");
         assertThat(call(OTHER, "EXISTS {b}a {b}b")).isEqualTo("2");
@@ -97,13 +98,16 @@ class InterruptedMigrationIT {
 
     @Test
     void interrupted_hold_names_its_open_slot_and_how_to_close_it() throws Exception {
-        assertThat(interrupt(Process::destroy, "reshard --slot=0 --hold --yes --to=" + OTHER))
+        assertThat(
+                        interrupt(
+                                Process::destroy,
+                                "cluster reshard --slot=0 --hold --yes --to=" + OTHER))
                 .contains(
                         "Interrupted. Slot 0 is still open.",
-                        "reshard --finish",
-                        "reshard --roll-back");
+                        "cluster reshard --finish",
+                        "cluster reshard --roll-back");
 
-        require("reshard --roll-back --yes");
+        require("cluster reshard --roll-back --yes");
         assertRolledBack();
     }
 

@@ -36,7 +36,7 @@ class KilledExperimentIT {
                                 "-cp",
                                 System.getProperty("java.class.path"),
                                 Launcher.class.getName(),
-                                "experiment",
+                                "run",
                                 scenario.toString(),
                                 "--on",
                                 "redis-server",

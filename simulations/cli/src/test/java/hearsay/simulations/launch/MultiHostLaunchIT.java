@@ -49,8 +49,8 @@ class MultiHostLaunchIT {
             up --on hosts --cluster no  | --on hosts supports only clusters | 2
             kill host:d                 | 'machine d' matches no node; expected | 1
             status --on mars            | --on must be hosts, but was 'mars'. | 2
-            hosts --drain d             | There is no host 'd'. The hosts are a, b, c. | 1
-            add --port 60000            | The node on port 60000 needs port 70000 for its bus, but the highest port is 65535 | 1
+            host drain d                | There is no host 'd'. The hosts are a, b, c. | 1
+            cluster add --port 60000    | The node on port 60000 needs port 70000 for its bus, but the highest port is 65535 | 1
             """;
 
     private final CliProcesses commands;
@@ -195,7 +195,7 @@ class MultiHostLaunchIT {
         assertThat(masters).hasSize(6).contains(replica);
         assertThat(
                         shell.types(
-                                "reshard --from %s --to %s --slots 10 --yes"
+                                "cluster reshard --from %s --to %s --slots 10 --yes"
                                         .formatted(masters.getFirst(), masters.getLast())))
                 .contains("Moved 10 slots")
                 .endsWith("exit 0");
@@ -215,7 +215,8 @@ class MultiHostLaunchIT {
     @Test
     void adds_replica_on_separate_host_and_removes_it() throws IOException {
         String addedPort = Integer.toString(FIRST_PORT + 12);
-        String output = shell.types("add --replica-of %s --timeout 300".formatted(FIRST_PORT));
+        String output =
+                shell.types("cluster add --replica-of %s --timeout 300".formatted(FIRST_PORT));
         assertThat(output)
                 .contains("Starting a node on port " + addedPort + " of host c")
                 .contains("The cluster survives the loss of any one machine.")
@@ -225,7 +226,7 @@ class MultiHostLaunchIT {
                                 "(?m)^c +%s .* (replica of %s) ".formatted(addedPort, FIRST_PORT),
                                 output))
                 .hasSize(1);
-        assertThat(shell.types("remove %s --yes".formatted(addedPort)))
+        assertThat(shell.types("cluster remove %s --yes".formatted(addedPort)))
                 .contains("Removed ", "The cluster survives the loss of any one machine.")
                 .endsWith("exit 0");
         assertThat(shell.types("status")).doesNotContain(addedPort);
@@ -237,20 +238,20 @@ class MultiHostLaunchIT {
     @Soak
     void removing_master_keeps_replicas_off_their_masters_host() throws IOException {
         String addedPort = Integer.toString(FIRST_PORT + 12);
-        assertThat(shell.types("add --timeout 300"))
+        assertThat(shell.types("cluster add --timeout 300"))
                 .contains("It serves no slot yet:")
                 .endsWith("exit 0");
-        assertThat(shell.types("reshard --to %s --slots 12 --yes".formatted(addedPort)))
+        assertThat(shell.types("cluster reshard --to %s --slots 12 --yes".formatted(addedPort)))
                 .endsWith("exit 0");
-        assertThat(shell.types("add --replica-of %s --timeout 300".formatted(addedPort)))
+        assertThat(shell.types("cluster add --replica-of %s --timeout 300".formatted(addedPort)))
                 .endsWith("exit 0");
         String replica = Integer.toString(FIRST_PORT + 13);
-        assertThat(shell.types("remove %s --yes".formatted(addedPort)))
+        assertThat(shell.types("cluster remove %s --yes".formatted(addedPort)))
                 .contains(
                         replica + " gets another master",
                         "The cluster survives the loss of any one machine.")
                 .endsWith("exit 0");
-        assertThat(shell.types("remove %s --yes".formatted(replica))).endsWith("exit 0");
+        assertThat(shell.types("cluster remove %s --yes".formatted(replica))).endsWith("exit 0");
     }
 
     @Test
@@ -262,7 +263,7 @@ class MultiHostLaunchIT {
         String status = shell.types("status");
         assertThat(findAll("(?m)^b .* (down) ", status)).hasSize(4);
         assertThat(findAll("(?m)^[ac] .* (master) +[0-9]", status)).hasSize(6);
-        assertThat(shell.types("hosts --drain b")).startsWith("No node runs on host b.");
+        assertThat(shell.types("host drain b")).startsWith("No node runs on host b.");
         assertThat(shell.types("restart machine b --timeout 300")).endsWith("exit 0");
     }
 

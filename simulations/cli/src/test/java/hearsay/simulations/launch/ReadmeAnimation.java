@@ -106,10 +106,10 @@ class ReadmeAnimation {
     /// the viewer.
     private static void act(ClusterCommands hearsay, JedisCluster client)
             throws InterruptedException {
-        hearsay.require("reshard --slot 3300 --to %s --hold --yes", PORT + 1);
+        hearsay.require("cluster reshard --slot 3300 --to %s --hold --yes", PORT + 1);
         for (int i = 0; i < KEY_COUNT; i++) client.get("{b}" + i);
         Thread.sleep(1_500);
-        hearsay.require("reshard --finish --yes");
+        hearsay.require("cluster reshard --finish --yes");
         client.get("{b}0");
         Thread.sleep(1_500);
         hearsay.require("partition %s", PORT + 2);

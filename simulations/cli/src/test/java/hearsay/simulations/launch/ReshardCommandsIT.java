@@ -54,14 +54,15 @@ class ReshardCommandsIT {
     @Test
     @Order(1)
     void rejects_invalid_reshard_before_moving_slots() {
-        assertThat(run("reshard", "--to", "12999", "--slots", "10", "--yes"))
+        assertThat(run("cluster", "reshard", "--to", "12999", "--slots", "10", "--yes"))
                 .startsWith("'12999' matches no node; expected a port")
                 .endsWith("exit 1");
-        assertThat(run("reshard", "--to", "" + (PORT + 1), "--slots", "10923", "--yes"))
+        assertThat(run("cluster", "reshard", "--to", "" + (PORT + 1), "--slots", "10923", "--yes"))
                 .isEqualTo(
                         "10923 slots are too many: together the sources have only 10922.\nexit 1");
         assertThat(
                         run(
+                                "cluster",
                                 "reshard",
                                 "--from",
                                 "" + (PORT + 1),
@@ -72,12 +73,12 @@ class ReshardCommandsIT {
                                 "--yes"))
                 .startsWith("127.0.0.1:" + (PORT + 1) + " cannot be both source and target")
                 .endsWith("exit 1");
-        assertThat(run("reshard", "--to", "" + (PORT + 1), "--yes"))
+        assertThat(run("cluster", "reshard", "--to", "" + (PORT + 1), "--yes"))
                 .isEqualTo("Use either --slots (how many) or --slot (which).\nexit 2");
-        assertThat(run("reshard", "--slots", "5", "--yes")).endsWith("exit 2");
-        assertThat(run("rebalance"))
+        assertThat(run("cluster", "reshard", "--slots", "5", "--yes")).endsWith("exit 2");
+        assertThat(run("cluster", "rebalance"))
                 .isEqualTo("Every master is within 2.0 % of its share.\nexit 0");
-        assertThat(run("fix"))
+        assertThat(run("cluster", "fix"))
                 .isEqualTo(
                         "Nothing is wrong: every slot has one owner, and its keys are there.\nexit 0");
     }
@@ -85,15 +86,23 @@ class ReshardCommandsIT {
     @Test
     @Order(2)
     void added_master_receives_slots_and_keys() throws Exception {
-        assertThat(run("add"))
+        assertThat(run("cluster", "add"))
                 .contains(
                         "Starting a node on port " + (PORT + 3) + " ... ", "It serves no slot yet:")
                 .endsWith("exit 0");
-        assertThat(run("reshard", "--to", "" + (PORT + 3), "--slots", "90", "--yes"))
+        assertThat(run("cluster", "reshard", "--to", "" + (PORT + 3), "--slots", "90", "--yes"))
                 .contains("127.0.0.1:" + PORT + "  127.0.0.1:" + (PORT + 3) + "  30     0-29\n")
                 .contains("Moved 90 slots with ")
                 .endsWith("exit 0");
-        assertThat(run("reshard", "--to", "" + (PORT + 3), "--slot", "100,200-201", "--yes"))
+        assertThat(
+                        run(
+                                "cluster",
+                                "reshard",
+                                "--to",
+                                "" + (PORT + 3),
+                                "--slot",
+                                "100,200-201",
+                                "--yes"))
                 .contains(
                         "127.0.0.1:"
                                 + PORT
@@ -111,10 +120,10 @@ class ReshardCommandsIT {
         String targetId = call(PORT + 1, "CLUSTER", "MYID");
         call(PORT + 1, "CLUSTER", "SETSLOT", "300", "IMPORTING", sourceId);
         call(PORT, "CLUSTER", "SETSLOT", "300", "MIGRATING", targetId);
-        assertThat(run("reshard", "--to", "" + (PORT + 3), "--slots", "9", "--yes"))
+        assertThat(run("cluster", "reshard", "--to", "" + (PORT + 3), "--slots", "9", "--yes"))
                 .startsWith("Slot 300 is half moved: another reshard is running")
                 .endsWith("exit 1");
-        assertThat(run("fix", "--dry-run"))
+        assertThat(run("cluster", "fix", "--dry-run"))
                 .startsWith(
                         "Slot 300: of 127.0.0.1:"
                                 + PORT
@@ -123,19 +132,19 @@ class ReshardCommandsIT {
                                 + " to 127.0.0.1:"
                                 + (PORT + 1))
                 .endsWith("exit 1");
-        assertThat(run("fix", "--yes")).endsWith("Repaired.\nexit 0");
-        assertThat(run("fix")).startsWith("Nothing is wrong");
+        assertThat(run("cluster", "fix", "--yes")).endsWith("Repaired.\nexit 0");
+        assertThat(run("cluster", "fix")).startsWith("Nothing is wrong");
         assertAllKeysPresent();
     }
 
     @Test
     @Order(4)
     void adds_and_removes_replica() {
-        assertThat(run("add", "--replica-of", "" + (PORT + 1)))
+        assertThat(run("cluster", "add", "--replica-of", "" + (PORT + 1)))
                 .contains("Making it a replica of " + (PORT + 1) + " ... ")
                 .containsPattern((PORT + 4) + " .* replica of " + (PORT + 1))
                 .endsWith("exit 0");
-        assertThat(run("remove", "" + (PORT + 4), "--yes"))
+        assertThat(run("cluster", "remove", "" + (PORT + 4), "--yes"))
                 .endsWith("Removed 127.0.0.1:" + (PORT + 4) + "\nexit 0");
         assertThat(run("status")).doesNotContain("\n" + (PORT + 4)).endsWith("exit 0");
     }
@@ -143,7 +152,7 @@ class ReshardCommandsIT {
     @Test
     @Order(5)
     void removing_master_moves_its_slots_to_others() throws Exception {
-        assertThat(run("remove", "" + (PORT + 3), "--yes"))
+        assertThat(run("cluster", "remove", "" + (PORT + 3), "--yes"))
                 .contains("Moved 93 slots with ")
                 .endsWith("Removed 127.0.0.1:" + (PORT + 3) + "\nexit 0");
         assertThat(run("status")).doesNotContain("\n" + (PORT + 3)).endsWith("exit 0");
@@ -157,7 +166,7 @@ class ReshardCommandsIT {
         // A slot can have the same number as a port, but only a port begins a line.
         String pid = run("status").replaceAll("(?s).*\n" + PORT + " +(\\d+).*", "$1");
         assertThat(run("status")).containsPattern((PORT + 2) + " +" + pid);
-        assertThat(run("remove", "" + (PORT + 2), "--yes"))
+        assertThat(run("cluster", "remove", "" + (PORT + 2), "--yes"))
                 .endsWith("Removed 127.0.0.1:" + (PORT + 2) + "\nexit 0");
         assertThat(run("status")).containsPattern(PORT + " +" + pid).endsWith("exit 0");
         assertAllKeysPresent();
@@ -201,7 +210,7 @@ class ReshardCommandsIT {
 
     private String run(String... arguments) {
         List<String> args = new ArrayList<>(List.of(arguments));
-        args.addAll(1, List.of("--dir", directory.resolve("cluster").toString()));
+        args.addAll(List.of("--dir", directory.resolve("cluster").toString()));
         var output = new StringWriter();
         var commandLine = Launcher.commandLine();
         commandLine.setOut(new PrintWriter(output, true)).setErr(new PrintWriter(output, true));

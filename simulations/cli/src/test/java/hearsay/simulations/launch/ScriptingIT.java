@@ -61,26 +61,22 @@ class ScriptingIT {
                         run("up --port 0 --cluster no --replicas 0")
                                 .assertSuccess()
                                 .query("/nodes/0/port");
-        run("commands start").assertSuccess();
+        run("log start").assertSuccess();
         run("fault drop-reply --command INCR --times 1").assertSuccess();
         run("fault reset-connection --key never").assertSuccess();
 
         assertThatIOException().isThrownBy(() -> call(port, "INCR", "jobs"));
         assertThat(call(port, "INCR", "jobs")).isEqualTo("2");
 
-        assertThat(run("commands count --command INCR").assertSuccess().get("executions"))
-                .isEqualTo(2);
-        assertThat(run("commands list").assertSuccess().query("/commands/0/delivery"))
-                .isEqualTo("lost");
+        assertThat(run("log count --command INCR").assertSuccess().get("executions")).isEqualTo(2);
+        assertThat(run("log list").assertSuccess().query("/commands/0/delivery")).isEqualTo("lost");
         run("fault silence").assertSuccess();
         assertThat(run("status").assertSuccess().query("/faults/0/applied")).isEqualTo(1);
         assertThat(run("heal").assertSuccess().getJSONArray("removed")).hasSize(3);
         assertThat(call(port, "GET", "jobs")).isEqualTo("2");
 
         run("kill " + port).assertSuccess();
-        assertThat(run("commands count").exitCode())
-                .as("a lost log counts as no answer")
-                .isEqualTo(1);
+        assertThat(run("log count").exitCode()).as("a lost log counts as no answer").isEqualTo(1);
         JSONObject down = run("down --purge").assertSuccess();
         assertThat(down.getJSONArray("unmatchedFaults")).hasSize(2);
         assertThat(down.query("/unmatchedFaults/0/text")).isEqualTo("reset-connection key=never");

@@ -97,7 +97,7 @@ class SecuredClusterIT {
     @Test
     void launcher_commands_need_no_explicit_credentials() {
         assertThat(run("status")).contains("replica of " + PORT).endsWith("exit 0");
-        assertThat(run("reshard", "--to", "" + PORT, "--slots", "3", "--yes"))
+        assertThat(run("cluster reshard", "--to", "" + PORT, "--slots", "3", "--yes"))
                 .contains("Moved 3 slots")
                 .endsWith("exit 0");
         assertThat(run("failover", "" + (PORT + 2))).contains("is the master now");
@@ -233,7 +233,8 @@ class SecuredClusterIT {
     }
 
     private static String run(String command, String... arguments) {
-        var args = new ArrayList<>(List.of(command, "--dir", clusterDir().toString()));
+        var args = new ArrayList<>(List.of(command.split(" ", -1)));
+        args.addAll(List.of("--dir", clusterDir().toString()));
         args.addAll(List.of(arguments));
         var output = new StringWriter();
         var line = Launcher.commandLine();

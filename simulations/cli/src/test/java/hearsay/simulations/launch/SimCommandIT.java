@@ -153,9 +153,10 @@ class SimCommandIT {
         assertUsageError("Missing scenario.", "sim");
         assertUsageError(
                 "unknown parameter 'lsts'; expected 'lasts'", "sim", "calm", "--set", "lsts=1s");
-        assertUsageError("unknown invariant 'sums'; expected", "sim", "calm", "--law", "sums=off");
         assertUsageError(
-                "'never' is neither on nor off", "sim", "calm", "--law", "sums-stay=never");
+                "unknown invariant 'sums'; expected", "sim", "calm", "--invariant", "sums=off");
+        assertUsageError(
+                "'never' is neither on nor off", "sim", "calm", "--invariant", "sums-stay=never");
         assertUsageError("takes no value", "sim", "calm", "--version", "valkey-9.0");
 
         assertUsageError("expected 'calm'", "sim", "clam");

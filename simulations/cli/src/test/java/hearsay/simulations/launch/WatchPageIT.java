@@ -94,7 +94,7 @@ class WatchPageIT {
                     browser.awaitText(".boxes text", bus.equals("akka") ? ": up, leader" : "JVM 3");
                     holdAndFinishMigration(browser, port);
 
-                    hearsay.require("reshard --slot 0-599 --to %s --yes", port + 1);
+                    hearsay.require("cluster reshard --slot 0-599 --to %s --yes", port + 1);
                     browser.awaitText(".ring .served title", "slots 0-599: " + (port + 1));
                     browser.awaitText("#charts", "redirects per second");
 

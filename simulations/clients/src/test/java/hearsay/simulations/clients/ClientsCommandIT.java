@@ -35,7 +35,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-@DisplayName("hearsay clients")
+@DisplayName("hearsay check clients")
 class ClientsCommandIT {
 
     @TempDir private Path directory = Path.of("");

@@ -8,7 +8,7 @@ record ClaimScale(int seeds, int dataSetPercent) {
 
     static final ClaimScale FULL = new ClaimScale(Integer.MAX_VALUE, 100);
 
-    /// The scale used for `claims --all`, where all claims must finish within 15 minutes.
+    /// The scale used for `check claims --all`, where all claims must finish within 15 minutes.
     static final ClaimScale FULL_REPORT = new ClaimScale(100, 10);
 
     static final ClaimScale SMALLEST = new ClaimScale(1, 5);

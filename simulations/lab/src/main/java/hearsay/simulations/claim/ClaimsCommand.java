@@ -34,7 +34,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// `hearsay claims` and `hearsay claim R01`: lists and tests common claims about Redis.
+/// `hearsay check claims`: lists and tests common claims about Redis.
 @Command(
         name = "claims",
         aliases = "claim",

@@ -5,8 +5,8 @@ import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.console.Table;
 import hearsay.simulations.pattern.SessionLine;
 
-/// Formats the output of `hearsay claim`: the claim, the result, and the command that reproduces
-/// it.
+/// Formats the output of `hearsay check claim`: the claim, the result, and the command that
+/// reproduces it.
 final class OutcomeFormatter {
 
     private OutcomeFormatter() {}

@@ -177,8 +177,7 @@ final class CommandLogMeasurement {
             Subject proxy, int count, String control, List<String> format)
             throws IOException, InterruptedException {
         incr(proxy.prepare(true), count, 1, 100);
-        var command =
-                new ArrayList<>(List.of(ProgramName.NAME, "commands", "list", "--proxy", control));
+        var command = new ArrayList<>(List.of(ProgramName.NAME, "log", "list", "--proxy", control));
         command.addAll(format);
         var seconds = new double[LISTING_RUNS];
         for (int run = 0; run < LISTING_RUNS; run++) {

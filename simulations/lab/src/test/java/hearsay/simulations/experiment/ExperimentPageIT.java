@@ -80,8 +80,7 @@ class ExperimentPageIT {
         var always = new Series("always", WorldKind.JVMS, List.of(new KillResult(800, 0, 0, 0.6)));
         var report = new LostWritesReport(Map.of(), List.of(always, everysec));
         options.report.write(
-                report.toPage(
-                        ScenarioCatalogue.scenario("aof-everysec-crash"), "hearsay experiment …"),
+                report.toPage(ScenarioCatalogue.scenario("aof-everysec-crash"), "hearsay run …"),
                 new PrintWriter(Writer.nullWriter()));
         try (Browser browser = Browser.start()) {
             browser.open(file.toUri());
@@ -110,7 +109,7 @@ class ExperimentPageIT {
         new CommandLine(options).parseArgs("--report", file.toString());
         var page =
                 new ExperimentPage(
-                        options.report, scenario, "kill-master", SETTINGS, "hearsay experiment …");
+                        options.report, scenario, "kill-master", SETTINGS, "hearsay run …");
         page.add(virtualResults);
         page.add(WorldKind.JVMS, jvmResults);
         page.addComparison(

@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /// A command or subcommand, and the completions that may follow it.
 ///
-/// @param path the command's path, such as `/experiment/measure`; empty for `hearsay` itself
+/// @param path the command's path, such as `/cluster/add`; empty for `hearsay` itself
 /// @param description the first sentence of its description
 /// @param commands the names of its subcommands
 record CompletableCommand(

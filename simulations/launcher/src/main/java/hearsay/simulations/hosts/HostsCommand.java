@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -43,13 +42,6 @@ public final class HostsCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
 
     @Mixin JsonOption jsonOption = new JsonOption();
-
-    // These are the released forms of the subcommands below.
-    @Option(names = "--drain", hidden = true)
-    private Optional<String> hostToDrain = Optional.empty();
-
-    @Option(names = "--remove", hidden = true)
-    private Optional<String> hostToRemove = Optional.empty();
 
     @Command(
             name = "drain",
@@ -101,12 +93,7 @@ public final class HostsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        PrintWriter out = spec.commandLine().getOut();
-        if (hostToDrain.isPresent()) new Drain().run(hostToDrain.get(), out);
-        if (hostToRemove.isPresent()) new Remove().run(hostToRemove.get(), out);
-        return hostToDrain.isPresent() || hostToRemove.isPresent()
-                ? 0
-                : list(HostAgents.client(), out);
+        return list(HostAgents.client(), spec.commandLine().getOut());
     }
 
     private static int list(AgentClient client, PrintWriter out) {

@@ -33,7 +33,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// `hearsay add`: adds a node to a running cluster.
+/// `hearsay cluster add`: adds a node to a running cluster.
 @Command(
         name = "add",
         sortOptions = false,

@@ -24,8 +24,9 @@ public record ClusterCommandRunner(List<String> clusterOptions) {
     }
 
     String run(List<String> args, MoveProgress progress) {
-        Object command = createCommand(args.getFirst());
-        List<String> fullArgs = new ArrayList<>(args.subList(1, args.size()));
+        int nameLength = args.getFirst().equals("cluster") ? 2 : 1;
+        Object command = createCommand(String.join(" ", args.subList(0, nameLength)));
+        List<String> fullArgs = new ArrayList<>(args.subList(nameLength, args.size()));
         fullArgs.addAll(clusterOptions);
         if (command instanceof SlotMoveCommand moveCommand) moveCommand.report(progress);
         return CommandLines.run(command, fullArgs);
@@ -41,13 +42,13 @@ public record ClusterCommandRunner(List<String> clusterOptions) {
             case "failover" -> new FailoverCommand();
             case "partition" -> new PartitionCommand();
             case "fault" -> new FaultCommand();
-            case "commands" -> new CommandLogCommand();
+            case "log" -> new CommandLogCommand();
             case "heal" -> new HealCommand();
-            case "reshard" -> new ReshardCommand();
-            case "rebalance" -> new RebalanceCommand();
-            case "fix" -> new FixCommand();
-            case "add" -> new AddCommand().withoutTable();
-            case "remove" -> new RemoveCommand();
+            case "cluster reshard" -> new ReshardCommand();
+            case "cluster rebalance" -> new RebalanceCommand();
+            case "cluster fix" -> new FixCommand();
+            case "cluster add" -> new AddCommand().withoutTable();
+            case "cluster remove" -> new RemoveCommand();
             case "take" -> new RegisterNodeCommand();
             case "drop" -> new DropCommand();
             default -> throw new IllegalArgumentException("no such command: " + name);

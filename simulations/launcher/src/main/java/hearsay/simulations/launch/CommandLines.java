@@ -38,33 +38,6 @@ public final class CommandLines {
 
     private static final int HELP_WIDTH = 100;
 
-    /// A released flag. It works in every command that has the current one.
-    private record RenamedFlag(String old, String current) {
-
-        /// Returns an option that puts the current flag in its place, before its value is parsed.
-        OptionSpec hiddenAlias() {
-            return OptionSpec.builder(old)
-                    .hidden(true)
-                    .type(String.class)
-                    .parameterConsumer((arguments, option, command) -> arguments.push(current))
-                    .build();
-        }
-    }
-
-    // spotless:off
-    private static final List<RenamedFlag> RENAMED_FLAGS =
-            List.of(
-                    new RenamedFlag("--at-once", "--parallel"),
-                    new RenamedFlag("--from", "--since"),
-                    new RenamedFlag("--key", "--cert-key"),
-                    new RenamedFlag("--out", "--out-file"),
-                    new RenamedFlag("--real", "--real-ports"),
-                    new RenamedFlag("--threads", "--parallel"),
-                    new RenamedFlag("--user", "--client-user"),
-                    new RenamedFlag("--watch", "--recovery-timeout"));
-
-    // spotless:on
-
     private CommandLines() {}
 
     /// Creates a standalone command line for one `hearsay` command, so that another command can run
@@ -103,10 +76,6 @@ public final class CommandLines {
 
     private static void addCommonOptions(CommandLine commandLine) {
         CommandSpec command = commandLine.getCommandSpec().versionProvider(new VersionProvider());
-        for (RenamedFlag flag : RENAMED_FLAGS)
-            if (command.optionsMap().containsKey(flag.current())
-                    && !command.optionsMap().containsKey(flag.old()))
-                command.addOption(flag.hiddenAlias());
         // In a subcommand's help, --version means the version of Redis.
         OptionSpec version = command.findOption("--version");
         if (command.parent() != null && version != null && version.versionHelp())
@@ -206,12 +175,22 @@ public final class CommandLines {
             err.println(describeUnknownCommand(unmatched.getUnmatched().getFirst(), command));
         } else {
             err.println(messageOf(error));
-            if (!UnmatchedArgumentException.printSuggestions(error, err))
+            Optional<String> hint = hintForOption(error);
+            if (hint.isPresent()) err.println("Did you mean: " + hint.get());
+            else if (!UnmatchedArgumentException.printSuggestions(error, err))
                 err.println(name + " --help lists the options.");
         }
         int exitCode = command.getCommandSpec().exitCodeOnInvalidInput();
         printJsonError(command, List.of(arguments), messageOf(error), exitCode);
         return exitCode;
+    }
+
+    private static Optional<String> hintForOption(ParameterException error) {
+        if (!(error instanceof UnmatchedArgumentException unmatched)) return Optional.empty();
+        CommandSpec command = error.getCommandLine().getCommandSpec();
+        return unmatched.getUnmatched().stream()
+                .flatMap(word -> CommandHints.suggestOption(word, command).stream())
+                .findFirst();
     }
 
     private static boolean isUnknownCommand(UnmatchedArgumentException error) {

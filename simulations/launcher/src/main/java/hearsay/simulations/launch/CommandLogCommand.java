@@ -23,9 +23,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// `hearsay commands`: starts, queries and stops the log of clients' commands.
+/// `hearsay log`: starts, queries and stops the log of clients' commands.
 @Command(
-        name = "commands",
+        name = "log",
         sortOptions = false,
         mixinStandardHelpOptions = true,
         description = {

@@ -14,8 +14,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// The last step of `hearsay remove`, run on the node's machine: stops the node and deletes its
-/// files.
+/// The last step of `hearsay cluster remove`, run on the node's machine: stops the node and deletes
+/// its files.
 @Command(name = "drop", hidden = true)
 final class DropCommand implements Callable<Integer> {
 

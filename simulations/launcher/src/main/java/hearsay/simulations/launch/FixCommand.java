@@ -14,8 +14,8 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `hearsay fix`: closes slots left open by an interrupted reshard, and gives every slot exactly
-/// one owner.
+/// `hearsay cluster fix`: closes slots left open by an interrupted reshard, and gives every slot
+/// exactly one owner.
 @Command(
         name = "fix",
         sortOptions = false,

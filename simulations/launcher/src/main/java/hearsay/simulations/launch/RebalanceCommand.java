@@ -11,7 +11,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `hearsay rebalance`: gives every master its share of the slots.
+/// `hearsay cluster rebalance`: gives every master its share of the slots.
 @Command(
         name = "rebalance",
         sortOptions = false,

@@ -14,8 +14,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// The step of `hearsay add` that runs on the machine receiving the node. The node's files are
-/// already there, and this registers it among the machine's nodes. `restart` starts it.
+/// The step of `hearsay cluster add` that runs on the machine receiving the node. The node's files
+/// are already there, and this registers it among the machine's nodes. `restart` starts it.
 @Command(name = "take", hidden = true)
 final class RegisterNodeCommand implements Callable<Integer> {
 

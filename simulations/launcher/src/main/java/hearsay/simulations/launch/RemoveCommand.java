@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/// `hearsay remove`: removes a node from the cluster without losing its data.
+/// `hearsay cluster remove`: removes a node from the cluster without losing its data.
 @Command(
         name = "remove",
         sortOptions = false,

@@ -14,7 +14,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `hearsay reshard`: moves slots and their keys from one or more masters to another.
+/// `hearsay cluster reshard`: moves slots and their keys from one or more masters to another.
 @Command(
         name = "reshard",
         sortOptions = false,

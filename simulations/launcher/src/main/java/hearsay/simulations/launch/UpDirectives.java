@@ -159,10 +159,16 @@ final class UpDirectives {
     private static void check(String name, NodeKind program) {
         if (program.isHearsay() && !isKnown(name))
             throw CommandFailedException.usage(
-                    "'--%s' is neither an option of up (see %s up --help) nor a directive of Redis 7.2."
-                            .formatted(name, ProgramName.NAME));
+                    "'--%s' is neither an option of up (see %s up --help) nor a directive of Redis 7.2.%s"
+                            .formatted(name, ProgramName.NAME, hintFor("--" + name)));
         if (RESERVED.contains(name.toLowerCase(Locale.ROOT)))
             throw CommandFailedException.usage(
                     "'--" + name + "' cannot be given: up sets it for each node.");
+    }
+
+    private static String hintFor(String option) {
+        return CommandHints.suggestOption(option, Set.of("--real-ports"))
+                .map(meant -> " Did you mean: " + meant)
+                .orElse("");
     }
 }

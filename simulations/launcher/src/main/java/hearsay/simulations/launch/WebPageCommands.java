@@ -4,7 +4,6 @@ import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.live.LauncherCommands;
 import hearsay.simulations.live.MoveProgress;
-import java.util.ArrayList;
 import java.util.List;
 
 /// Runs the web page's actions through the same commands as the command line.
@@ -29,17 +28,7 @@ final class WebPageCommands implements LauncherCommands {
 
     @Override
     public String commandLine(List<String> args) {
-        List<String> words = new ArrayList<>(args.stream().map(ShellQuoting::quote).toList());
-        words.set(0, listedName(words.getFirst()));
+        List<String> words = args.stream().map(ShellQuoting::quote).toList();
         return ProgramName.NAME + " " + String.join(" ", words) + dirOption;
-    }
-
-    /// Returns the name under which the help lists a command.
-    private static String listedName(String name) {
-        return switch (name) {
-            case "add", "remove", "reshard", "rebalance", "fix" -> "cluster " + name;
-            case "commands" -> "log";
-            default -> name;
-        };
     }
 }

@@ -49,8 +49,8 @@ sealed interface PageAction {
             case "remove" -> new RemoveNode(target(form.required("node")));
             case "fault" -> ControlClients.arm(form);
             case "remove-fault" -> ControlClients.remove(form.required("id"));
-            case "start-log" -> new ControlClients(List.of("commands", "start"));
-            case "stop-log" -> new ControlClients(List.of("commands", "stop"));
+            case "start-log" -> new ControlClients(List.of("log", "start"));
+            case "stop-log" -> new ControlClients(List.of("log", "stop"));
             case "rebalance" -> new Rebalance();
             case "fix" -> new Fix();
             default -> throw new IllegalArgumentException("no such command: " + command);
@@ -170,7 +170,15 @@ sealed interface PageAction {
         public List<String> args() {
             String source = TargetSelectorText.of(from);
             String destination = TargetSelectorText.of(to);
-            return List.of("reshard", "--from", source, "--to", destination, "--slots", "" + count);
+            return List.of(
+                    "cluster",
+                    "reshard",
+                    "--from",
+                    source,
+                    "--to",
+                    destination,
+                    "--slots",
+                    "" + count);
         }
     }
 
@@ -185,14 +193,20 @@ sealed interface PageAction {
         @Override
         public List<String> args() {
             return List.of(
-                    "reshard", "--slot", "" + slot, "--to", TargetSelectorText.of(to), "--hold");
+                    "cluster",
+                    "reshard",
+                    "--slot",
+                    "" + slot,
+                    "--to",
+                    TargetSelectorText.of(to),
+                    "--hold");
         }
     }
 
     record EndMigration(boolean rollsBack) implements PageAction {
         @Override
         public List<String> args() {
-            return List.of("reshard", rollsBack ? "--roll-back" : "--finish");
+            return List.of("cluster", "reshard", rollsBack ? "--roll-back" : "--finish");
         }
     }
 
@@ -201,8 +215,9 @@ sealed interface PageAction {
 
         @Override
         public List<String> args() {
-            return master.map(node -> List.of("add", "--replica-of", TargetSelectorText.of(node)))
-                    .orElse(List.of("add"));
+            return master.map(node ->
+                            List.of("cluster", "add", "--replica-of", TargetSelectorText.of(node)))
+                    .orElse(List.of("cluster", "add"));
         }
     }
 
@@ -210,7 +225,7 @@ sealed interface PageAction {
 
         @Override
         public List<String> args() {
-            return List.of("remove", TargetSelectorText.of(node));
+            return List.of("cluster", "remove", TargetSelectorText.of(node));
         }
     }
 
@@ -218,7 +233,7 @@ sealed interface PageAction {
 
         @Override
         public List<String> args() {
-            return List.of("rebalance");
+            return List.of("cluster", "rebalance");
         }
     }
 
@@ -226,7 +241,7 @@ sealed interface PageAction {
 
         @Override
         public List<String> args() {
-            return List.of("fix");
+            return List.of("cluster", "fix");
         }
     }
 }

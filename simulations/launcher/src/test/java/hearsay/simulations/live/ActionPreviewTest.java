@@ -118,11 +118,11 @@ class ActionPreviewTest {
                 .isEqualTo("partition 7000 7003 --one-way");
         assertThat(commandLine("command=failover&node=7003&how=")).isEqualTo("failover 7003");
         assertThat(commandLine("command=heal&node=7000")).isEqualTo("heal");
-        assertThat(commandLine("command=add")).isEqualTo("add");
-        assertThat(commandLine("command=add&node=7000")).isEqualTo("add --replica-of 7000");
-        assertThat(commandLine("command=remove&node=7000")).isEqualTo("remove 7000");
+        assertThat(commandLine("command=add")).isEqualTo("cluster add");
+        assertThat(commandLine("command=add&node=7000")).isEqualTo("cluster add --replica-of 7000");
+        assertThat(commandLine("command=remove&node=7000")).isEqualTo("cluster remove 7000");
         assertThat(commandLine("command=reshard&node=7000&other=7001&slots=5"))
-                .isEqualTo("reshard --from 7000 --to 7001 --slots 5");
+                .isEqualTo("cluster reshard --from 7000 --to 7001 --slots 5");
         assertThatThrownBy(() -> commandLine("command=kill&node=--help"))
                 .hasMessageStartingWith("'--help' is not a target");
         assertThatThrownBy(() -> commandLine("command=kill&node=--dir=a:1"))

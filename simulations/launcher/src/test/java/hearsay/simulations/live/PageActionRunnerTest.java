@@ -51,7 +51,7 @@ class PageActionRunnerTest {
         startedLatch.await();
 
         assertThat(cursor.nextUpdate())
-                .contains("\"line\":\"./hearsay reshard --from 7000 --to 7001 --slots 9\"")
+                .contains("\"line\":\"./hearsay cluster reshard --from 7000 --to 7001 --slots 9\"")
                 .contains("\"state\":\"runs\"", "\"planned\":9,\"moved\":4");
         assertThatThrownBy(() -> runner.execute(RESHARD))
                 .hasMessageContaining(

@@ -99,7 +99,7 @@ import picocli.CommandLine.Spec;
             "  ${ROOT-COMMAND-NAME} run kill-master --on jvms --seeds 3",
             "  ${ROOT-COMMAND-NAME} run kill-master --on virtual,redis-server --runs 3 --seeds 100"
         })
-public class RunCommand implements Callable<Integer> {
+public final class RunCommand implements Callable<Integer> {
 
     private static final int EXIT_UNKNOWN = 2;
 

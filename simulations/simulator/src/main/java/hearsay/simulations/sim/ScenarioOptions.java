@@ -30,7 +30,7 @@ final class ScenarioOptions {
     private Map<String, String> settings = new LinkedHashMap<>();
 
     @Option(
-            names = {"--invariant", "--law"},
+            names = "--invariant",
             paramLabel = "NAME=on|off",
             description = "Switches an invariant on or off; may be repeated.")
     private Map<String, String> invariantOverrides = new LinkedHashMap<>();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// A small sample of what `hearsay experiment histories --runs 200` checks.
+/// A small sample of what `hearsay dev histories --runs 200` checks.
 @Execution(ExecutionMode.CONCURRENT)
 @DisplayName("The same history on redis-servers and on Hearsay JVMs")
 class HistoriesIT {
@@ -67,7 +67,7 @@ class HistoriesIT {
         var output = new StringWriter();
         var commandLine = Launcher.commandLine();
         commandLine.setOut(new PrintWriter(output, true)).setErr(new PrintWriter(output, true));
-        var args = new ArrayList<>(List.of("experiment", "histories"));
+        var args = new ArrayList<>(List.of("dev", "histories"));
         args.addAll(List.of("--port", Integer.toString(port)));
         args.addAll(List.of(extraArgs));
         int exitCode = commandLine.execute(args.toArray(String[]::new));

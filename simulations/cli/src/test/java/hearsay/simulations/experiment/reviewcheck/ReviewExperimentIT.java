@@ -29,7 +29,7 @@ class ReviewExperimentIT {
                 Launcher.commandLine()
                         .setOut(new PrintWriter(output))
                         .execute(
-                                "experiment",
+                                "dev",
                                 "review",
                                 file.toString(),
                                 "--node-timeout=2000",

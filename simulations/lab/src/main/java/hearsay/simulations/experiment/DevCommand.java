@@ -6,15 +6,15 @@ import hearsay.simulations.experiment.pods.CalibrateCommand;
 import hearsay.simulations.experiment.pods.KubernetesCommand;
 import hearsay.simulations.experiment.reviewcheck.ReviewExperimentCommand;
 import hearsay.simulations.measure.MeasureCommand;
-import hearsay.simulations.run.RunCommand;
 import picocli.CommandLine.Command;
 
-/// `hearsay experiment`, the released name of both `run` and `dev`.
+/// `hearsay dev`: the project's own benchmarks, and its comparisons with real servers.
 @Command(
-        name = "experiment",
-        exitCodeOnInvalidInput = 64,
-        sortOptions = false,
-        commandListHeading = "%nCommands:%n",
+        name = "dev",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND",
+        description = "Benchmarks Hearsay, and checks its accuracy against real servers.",
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} dev compare failovers"},
         subcommands = {
             KillMasterCommand.class,
             LostWritesCommand.class,
@@ -31,4 +31,4 @@ import picocli.CommandLine.Command;
             CalibrateCommand.class,
             KubernetesCommand.class
         })
-public final class ExperimentCommand extends RunCommand {}
+public final class DevCommand {}
