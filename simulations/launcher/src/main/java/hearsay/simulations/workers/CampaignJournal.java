@@ -7,7 +7,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import hearsay.simulations.console.CommandFailedException;
-import hearsay.simulations.runner.Fingerprint;
+import hearsay.simulations.console.Fingerprint;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -13,7 +13,6 @@ import hearsay.simulations.syntax.InvalidScenarioException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -67,8 +66,7 @@ public record CampaignSpec(
     }
 
     public CampaignSpec {
-        // The message of an older version lacks the field.
-        servers = List.copyOf(Objects.requireNonNullElse(servers, List.of()));
+        servers = List.copyOf(servers);
     }
 
     public static CampaignSpec of(Scenario scenario, int threads) {

@@ -1,6 +1,7 @@
 package hearsay.simulations.search;
 
 import hearsay.simulations.binary.ServerPlan;
+import hearsay.simulations.console.Fingerprint;
 import hearsay.simulations.console.InterruptHook;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.OutputPath;
@@ -8,7 +9,6 @@ import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.hosts.HostExplorer;
 import hearsay.simulations.runner.Explorer;
-import hearsay.simulations.runner.Fingerprint;
 import hearsay.simulations.runner.LocalExplorer;
 import hearsay.simulations.runner.WorldPool;
 import hearsay.simulations.scenario.Scenario;

@@ -15,9 +15,7 @@ public final class AvailabilityEstimate {
     public static boolean decides(Limit limit, List<RunRow> runs) {
         if (!limit.metric().equals(MetricId.AVAILABILITY) || runs.isEmpty()) return false;
         List<Reading> possible = readingsOf(MetricId.POSSIBLE_AVAILABILITY, runs);
-        // The journals of 6cb25b603 lack that metric.
-        return possible.stream().allMatch(Reading::isMeasured)
-                && limit.judge(possible) == Judgement.UNDECIDED
+        return limit.judge(possible) == Judgement.UNDECIDED
                 && limit.judge(readingsOf(MetricId.AVAILABILITY, runs)) != Judgement.UNDECIDED;
     }
 

@@ -17,8 +17,6 @@ import java.util.List;
 /// @param headline a sentence on the main event; "" if the state of no node changed
 /// @param kind the same text for all runs that went alike, such as `1 failover and 1 full sync`
 public record Course(String headline, String kind, TimelineText timeline) {
-    static final Course UNKNOWN = new Course("", "", TimelineText.NONE);
-
     /// More lines than a glance takes in need `--all`.
     public static final int MAX_ROWS = 12;
 

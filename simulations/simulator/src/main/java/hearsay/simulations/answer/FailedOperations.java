@@ -1,7 +1,5 @@
 package hearsay.simulations.answer;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import hearsay.simulations.check.Request;
 import hearsay.simulations.check.Unit;
 import hearsay.simulations.shard.ServiceHistory;
@@ -10,7 +8,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Counts the requests of a run that count against its availability.
 ///
@@ -37,19 +34,6 @@ public record FailedOperations(long total, SortedMap<String, Long> errors) {
         return request.wasHeldBack() && request.endNanos() <= request.deadlineNanos()
                 ? HELD_BACK
                 : LATE;
-    }
-
-    /// The journals of 8fc7ff73a and earlier have two counts in place of the errors.
-    @JsonCreator
-    static FailedOperations read(
-            @JsonProperty("total") long total,
-            @JsonProperty("errors") @Nullable SortedMap<String, Long> errors,
-            @JsonProperty("unanswered") long unanswered,
-            @JsonProperty(REFUSED) long refused) {
-        if (errors != null) return new FailedOperations(total, errors);
-        var counts = new TreeMap<>(Map.of("no reply", unanswered, REFUSED, refused));
-        counts.values().removeIf(count -> count == 0);
-        return new FailedOperations(total, counts);
     }
 
     /// Returns the error codes of the servers, such as NOREPLICAS.

@@ -75,7 +75,7 @@ public record Harm(Kind kind, String clause, double size) {
         return worstOfEachKind(harms.stream());
     }
 
-    static List<Harm> ofClients(OptionalDouble lostWrites, boolean endsInOutage) {
+    private static List<Harm> ofClients(OptionalDouble lostWrites, boolean endsInOutage) {
         List<Harm> harms = new ArrayList<>();
         // Only a longer run can tell whether it would end later.
         if (endsInOutage) harms.add(Kind.ENDLESS_OUTAGE.of("an outage lasts until the end"));

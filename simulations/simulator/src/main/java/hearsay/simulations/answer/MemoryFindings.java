@@ -1,6 +1,5 @@
 package hearsay.simulations.answer;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.memory.MemoryReport;
 import hearsay.simulations.memory.MemoryUse;
@@ -10,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -18,7 +16,6 @@ import java.util.stream.Stream;
 ///
 /// @param evictedOrLost the missing writes for which an eviction cannot be told from a loss
 /// @param peak empty without a limit, and after a kill, which has a sentence of its own
-@JsonIgnoreProperties("refused") // in the journals of 8fc7ff73a
 public record MemoryFindings(long evictedKeys, long evictedOrLost, Optional<Peak> peak) {
 
     /// The highest memory use of the node that came closest to its limit.
@@ -39,11 +36,6 @@ public record MemoryFindings(long evictedKeys, long evictedOrLost, Optional<Peak
     }
 
     public static final MemoryFindings NONE = new MemoryFindings(0, 0, Optional.empty());
-
-    public MemoryFindings {
-        // Earlier journals lack this field.
-        peak = Objects.requireNonNullElse(peak, Optional.empty());
-    }
 
     static MemoryFindings of(RunResult result) {
 

@@ -10,7 +10,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /// A period in which a shard accepted no writes.
@@ -37,10 +36,7 @@ public record Outage(
             Comparator.comparing(Outage::isOngoing).thenComparingLong(Outage::nanos);
 
     public Outage {
-        // The journals of 8fc7ff73a and earlier lack this field.
-        causes = List.copyOf(Objects.requireNonNullElse(causes, List.of()));
-        // Those of 6cb25b603 and earlier lack this one.
-        shard = Objects.requireNonNullElse(shard, "the shard of slot " + slot);
+        causes = List.copyOf(causes);
     }
 
     /// Returns the worst outage of each shard, worst first.

@@ -22,10 +22,6 @@ final class RunDoubts {
             Kind.HIDDEN_LOSS.of(
                     "Later writes to the same keys may hide lost writes. To count losses exactly, use kind = sets.");
 
-    static final Doubt NOT_RECORDED =
-            Kind.EARLIER_RELEASE.of(
-                    "A run was made by an earlier release, which did not name its warnings. Run it again.");
-
     private RunDoubts() {}
 
     static List<Doubt> of(RunResult run) {

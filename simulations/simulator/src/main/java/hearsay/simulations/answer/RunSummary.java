@@ -1,17 +1,14 @@
 package hearsay.simulations.answer;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import hearsay.simulations.check.Evidence;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Readings;
-import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.recovery.LoadReport;
 import hearsay.simulations.recovery.RecoverySummary;
 import hearsay.simulations.scenario.OperationResult;
 import hearsay.simulations.scenario.RunResult;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
@@ -37,7 +34,6 @@ import java.util.stream.Stream;
 /// @param alarms sentences about bad outcomes that no invariant forbids
 /// @param lacksFailover whether a lost master was never replaced
 /// @param evidence the evidence that the run has for its metrics
-@JsonIgnoreProperties("timeline") // In the journals of 6cb25b603 and earlier.
 public record RunSummary(
         long seed,
         List<GuaranteeResult> guarantees,
@@ -70,22 +66,10 @@ public record RunSummary(
         connectionFindings = List.copyOf(connectionFindings);
         emptyRestarts = List.copyOf(emptyRestarts);
         remedies = List.copyOf(remedies);
-
         alarms = List.copyOf(alarms);
-
-        // The runs of 8fc7ff73a and earlier name no evidence, so none of their readings is exact.
-        if (evidence == null)
-            verdict = verdict.withDoubts(List.of(RunDoubts.NOT_RECORDED), Criteria.NONE);
-        evidence = List.copyOf(Objects.requireNonNullElse(evidence, List.of()));
-        harms =
-                List.copyOf(
-                        Objects.requireNonNullElse(
-                                harms, Harm.ofClients(lost, verdict.endsInOutage())));
-        // Those of 6cb25b603 and earlier have no timeline.
-        course = Objects.requireNonNullElse(course, Course.UNKNOWN);
-        suggestions = List.copyOf(Objects.requireNonNullElse(suggestions, List.of()));
-        // Those of 6e5424234 and earlier also lack this field.
-        memory = Objects.requireNonNullElse(memory, MemoryFindings.NONE);
+        evidence = List.copyOf(evidence);
+        harms = List.copyOf(harms);
+        suggestions = List.copyOf(suggestions);
     }
 
     /// Whether the run went wrong in a way that its invariants may allow.

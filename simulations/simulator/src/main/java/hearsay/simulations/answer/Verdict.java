@@ -1,6 +1,5 @@
 package hearsay.simulations.answer;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
@@ -29,7 +28,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -56,15 +54,13 @@ public record Verdict(
         boolean endsInOutage,
         List<OperationResult> operations,
         List<LimitResult> limits,
-        @JsonAlias("gaps") List<Doubt> doubts,
+        List<Doubt> doubts,
         List<Doubt> rejected) {
 
     public Verdict {
-        // The journals of 6e5424234 and earlier lack these fields.
-        operations = List.copyOf(Objects.requireNonNullElse(operations, List.of()));
-        limits = List.copyOf(Objects.requireNonNullElse(limits, List.of()));
-        // Those of 8fc7ff73a also lack this one.
-        rejected = Doubts.ordered(Objects.requireNonNullElse(rejected, List.of()));
+        operations = List.copyOf(operations);
+        limits = List.copyOf(limits);
+        rejected = Doubts.ordered(rejected);
         doubts = Doubts.ordered(doubts);
     }
 

@@ -1,6 +1,5 @@
 package hearsay.simulations.doubt;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.syntax.ScenarioSection;
 import java.util.Collection;
@@ -120,12 +119,6 @@ public record Doubt(Kind kind, String subject, String text) {
         public List<Doubt> ofEach(Collection<String> texts) {
             return texts.stream().map(this::of).toList();
         }
-    }
-
-    /// Reads the bare sentence with which 8fc7ff73a and earlier marked a run as inconclusive.
-    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
-    static Doubt ofStoredGap(String text) {
-        return Kind.NO_RESULT.of(text);
     }
 
     public Level level() {

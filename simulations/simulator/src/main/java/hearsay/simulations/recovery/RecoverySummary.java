@@ -3,7 +3,6 @@ package hearsay.simulations.recovery;
 import hearsay.simulations.console.JsonObject;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /// The findings on one run in a world with a capacity.
@@ -18,12 +17,6 @@ public record RecoverySummary(
         Optional<Reruns> reruns,
         Optional<Margin> margin,
         int scale) {
-
-    public RecoverySummary {
-        // The journals of 8fc7ff73a lack these fields.
-        margin = Objects.requireNonNullElse(margin, Optional.empty());
-        scale = Math.max(1, scale);
-    }
 
     /// The worst shard of the same scenario and seed, at other capacities.
     public record Reruns(Recovery atHalf, Recovery atTwice) {}

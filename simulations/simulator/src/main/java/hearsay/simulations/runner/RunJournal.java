@@ -6,6 +6,7 @@ import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.console.FileException;
+import hearsay.simulations.console.Fingerprint;
 import hearsay.simulations.scenario.ScenarioFormatter;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -92,7 +93,10 @@ public final class RunJournal {
     }
 
     private void computeKeys() throws IOException {
-        String shared = Fingerprint.ofHearsay() + Fingerprint.ofFiles(otherPrograms);
+        String shared =
+                Runtime.version().feature()
+                        + Fingerprint.ofHearsay()
+                        + Fingerprint.ofFiles(otherPrograms);
         Map<List<Path>, String> contentByPaths = new HashMap<>(); // never iterated
         for (Variant variant : variants) {
             ServerPlan servers = variant.scenario().world().servers();

@@ -15,6 +15,7 @@ import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.simulations.timeline.TimelineText;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -72,7 +73,7 @@ class OutcomeReportTest {
                 MemoryFindings.NONE,
                 Optional.empty(),
                 List.of(),
-                Course.UNKNOWN,
+                new Course("", "", TimelineText.NONE),
                 List.of());
     }
 

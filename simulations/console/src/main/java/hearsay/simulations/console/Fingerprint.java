@@ -1,4 +1,4 @@
-package hearsay.simulations.runner;
+package hearsay.simulations.console;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -30,8 +30,8 @@ public final class Fingerprint {
         return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
-    /// Covers every jar and directory with classes of Hearsay, and the release of Java.
-    static String ofHearsay() throws IOException {
+    /// Covers every jar and directory with classes of Hearsay.
+    public static String ofHearsay() throws IOException {
         List<Path> roots = new ArrayList<>();
         for (URL url :
                 Collections.list(Fingerprint.class.getClassLoader().getResources("hearsay/"))) {
@@ -48,7 +48,7 @@ public final class Fingerprint {
         if (roots.isEmpty())
             throw new IOException(
                     "cannot identify the build of Hearsay, because its jar lists no directories");
-        return ofText(Runtime.version().feature() + ofFiles(roots));
+        return ofFiles(roots);
     }
 
     /// @param paths executables, jars or directories
@@ -88,6 +88,7 @@ public final class Fingerprint {
             try (var jar = new ZipFile(file.toFile())) {
                 return jar.stream()
                         .map(entry -> entry.getName() + " " + entry.getCrc())
+                        .sorted()
                         .collect(Collectors.joining("\n"));
             }
         try (var in = new CheckedInputStream(Files.newInputStream(file), new CRC32())) {
