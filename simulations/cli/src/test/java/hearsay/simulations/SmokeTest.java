@@ -84,7 +84,7 @@ class SmokeTest {
                 assertThat(node.call("WAIT", "1", "0")).isEqualTo("1");
             }
 
-            assertThat(CliResult.run("kill", dirOption, "master-of:slot:0").assertSuccess())
+            assertThat(CliResult.run("kill", dirOption, "master of slot 0").assertSuccess())
                     .contains("Killed " + masterPort);
 
             Eventually.holds(() -> {

@@ -47,7 +47,7 @@ class MultiHostLaunchIT {
             up --on hosts               | There is a cluster on the hosts already | 1
             up --on hosts --jvms 2      | --jvms cannot be used with --on hosts. Remove it. | 2
             up --on hosts --cluster no  | --on hosts supports only clusters | 2
-            kill host:d                 | 'machine d' matches no node; expected | 1
+            kill machine d              | 'machine d' matches no node; expected | 1
             status --on mars            | --on must be hosts, but was 'mars'. | 2
             host drain d                | There is no host 'd'. The hosts are a, b, c. | 1
             cluster add --port 60000    | The node on port 60000 needs port 70000 for its bus, but the highest port is 65535 | 1
@@ -138,9 +138,9 @@ class MultiHostLaunchIT {
 
     @Test
     void masters_of_killed_host_fail_over_and_rejoin() throws IOException {
-        assertThat(shell.types("kill host:b")).contains("Killed ").endsWith("exit 0");
+        assertThat(shell.types("kill machine b")).contains("Killed ").endsWith("exit 0");
         awaitNoMasterOn("b");
-        assertThat(shell.types("restart host:b --timeout 300")).endsWith("exit 0");
+        assertThat(shell.types("restart machine b --timeout 300")).endsWith("exit 0");
     }
 
     /// Losing the machine kills its agent and its nodes. The restarted agent starts the nodes
@@ -155,7 +155,7 @@ class MultiHostLaunchIT {
         awaitNoMasterOn("c");
         assertThat(findAll("(?m)^c .* (down) ", shell.types("status --user default --pass any")))
                 .hasSize(4);
-        assertThat(shell.types("kill host:c"))
+        assertThat(shell.types("kill machine c"))
                 .startsWith("Host c does not answer")
                 .endsWith("exit 1");
         startAgent("c");
@@ -165,7 +165,7 @@ class MultiHostLaunchIT {
     @Test
     @Soak
     void masters_of_partitioned_host_fail_over() throws IOException {
-        assertThat(shell.types("partition host:a"))
+        assertThat(shell.types("partition machine a"))
                 .contains("do not reach each other.", "heal --on hosts")
                 .endsWith("exit 0");
         Eventually.holdsWithin(
@@ -181,9 +181,9 @@ class MultiHostLaunchIT {
 
     @Test
     void pauses_and_resumes_all_nodes_of_a_host() throws IOException {
-        assertThat(findAll("Paused ([0-9]+)", shell.types("pause host:c"))).hasSize(4);
+        assertThat(findAll("Paused ([0-9]+)", shell.types("pause machine c"))).hasSize(4);
         assertThat(findAll("(?m)^c .* (paused) ", shell.types("status"))).hasSize(4);
-        assertThat(findAll("Resumed ([0-9]+)", shell.types("resume host:c"))).hasSize(4);
+        assertThat(findAll("Resumed ([0-9]+)", shell.types("resume machine c"))).hasSize(4);
     }
 
     @Test

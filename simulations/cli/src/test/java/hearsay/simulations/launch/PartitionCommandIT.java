@@ -42,7 +42,7 @@ class PartitionCommandIT {
                                 "1000"))
                 .endsWith("exit 0");
         try {
-            assertThat(run("partition", "master-of:slot:0"))
+            assertThat(run("partition", "master of slot 0"))
                     .contains(MASTER_PORT + " and ", "do not reach each other", "heal")
                     .endsWith("exit 0");
 

@@ -59,8 +59,8 @@ class SentinelUpIT {
                     .endsWith("exit 0");
             assertThat(run(directory, "kill", port)).contains("Killed " + port + " (master");
             awaitStatus(directory, status -> !status.contains("sentinel of " + port));
-            assertThat(run(directory, "kill", "all-sentinels")).contains("Killed");
-            assertThat(run(directory, "restart", "all-sentinels")).endsWith("exit 0");
+            assertThat(run(directory, "kill", "all sentinels")).contains("Killed");
+            assertThat(run(directory, "restart", "all sentinels")).endsWith("exit 0");
             assertThat(run(directory, "restart", port)).endsWith("exit 0");
             awaitStatus(
                     directory,

@@ -90,18 +90,15 @@ class TargetSyntaxIT {
             textBlock =
                     """
                     master of slot 0                             | 0
-                    master-of:slot:0                             | 0
                     the master of key foo                        | 2
-                    master-of:key:foo                            | 2
                     best replica of slot 6000                    | 4
-                    replica-of:slot:6000                         | 4
+                    first replica of slot 6000                   | 4
                     replicas of slot 16383                       | 5
-                    replicas-of:key:foo                          | 5
                     all masters                                  | 0 1 2
-                    all-replicas                                 | 3 4 5
+                    all replicas                                 | 3 4 5
                     any 3 replicas                               | 3 4 5
                     master of slot 0 and its replicas            | 0 3
-                    master-of:slot:0, first replica of slot 6000 | 0 4
+                    master of slot 0, first replica of slot 6000 | 0 4
                     """)
     void a_target_selects_the_same_nodes_everywhere(String target, String expectedIndexes)
             throws Exception {

@@ -53,7 +53,7 @@ class UpIT {
                     .contains("6 of 6 nodes are running")
                     .endsWith("exit 1");
             assertThat(run("status", directory)).endsWith("exit 0");
-            assertThat(run("kill", directory, "master-of:slot:0")).contains("Killed " + port);
+            assertThat(run("kill", directory, "master of slot 0")).contains("Killed " + port);
             assertThat(run("status", directory)).contains("down").endsWith("exit 1");
             assertThat(run("restart", directory, port))
                     .contains("Restarted " + port)

@@ -5,7 +5,6 @@ import hearsay.simulations.text.Typography;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,8 +28,6 @@ import org.jspecify.annotations.Nullable;
 /// zone a to zone b                      the links between them, both ways; also: from
 /// 3fc9a1    10.0.0.1:6379               a running node, by ID prefix or address
 /// ```
-///
-/// The spellings without spaces, such as `master-of:slot:0`, are in [TargetAliases].
 public final class TargetSelectorText {
 
     /// The forms that are valid everywhere, for help and error messages.
@@ -52,7 +49,7 @@ public final class TargetSelectorText {
     private static final int MAX_WORDS = 12;
 
     private static final Pattern ID_OR_ADDRESS =
-            Pattern.compile("\\p{XDigit}+|[\\w:\\[][\\w.:%\\]-]*:[0-9]+");
+            Pattern.compile("\\p{XDigit}+|(\\w[\\w.-]*|\\[?[\\p{XDigit}:.]+(%[\\w.-]+)?]?):[0-9]+");
     private static final String SLOT_OR_KEY = " of (slot|key) (\\S+)";
     private static final Pattern MASTER_OF = Pattern.compile("master" + SLOT_OR_KEY);
     private static final Pattern REPLICA_OF =
@@ -111,7 +108,6 @@ public final class TargetSelectorText {
 
     /// Splits an argument into words and commas.
     private static Stream<String> tokenize(String arg) {
-        if (TargetAliases.parseKeyTarget(arg).isPresent()) return Stream.of(arg);
         return Stream.of(Typography.toAscii(arg).replace(",", " , ").split("\\s+"))
                 .filter(word -> !word.isEmpty());
     }
@@ -128,11 +124,6 @@ public final class TargetSelectorText {
 
     /// Adds the longest target that the words start with, and returns its number of words.
     private int addLongestTarget(List<String> words, List<TargetSelector> targets) {
-        Optional<TargetSelector> byKey = TargetAliases.parseKeyTarget(words.getFirst());
-        if (byKey.isPresent()) {
-            targets.add(byKey.get());
-            return 1;
-        }
         int maxWords = (int) words.stream().limit(MAX_WORDS).takeWhile(w -> !w.equals(",")).count();
         List<IllegalArgumentException> errors = new ArrayList<>();
         for (int count = maxWords; count > 0; count--) {
@@ -153,11 +144,10 @@ public final class TargetSelectorText {
         return text.strip().replaceAll("\\s+", " ").replaceFirst("^the ", "");
     }
 
-    private TargetSelector parseOne(String normalized, String text) {
-        String masters = normalized.replaceFirst(AND_REPLICAS_SUFFIX, "");
-        if (!masters.equals(normalized))
+    private TargetSelector parseOne(String phrase, String text) {
+        String masters = phrase.replaceFirst(AND_REPLICAS_SUFFIX, "");
+        if (!masters.equals(phrase))
             return new TargetSelector.WithReplicas(parseOne(masters, text));
-        String phrase = TargetAliases.expand(normalized);
         if (phrase.matches("[1-9][0-9]{0,4}") && Integer.parseInt(phrase) <= 65535)
             return new TargetSelector.Port(Integer.parseInt(phrase));
         if (ID_OR_ADDRESS.matcher(phrase).matches()) return new TargetSelector.Named(phrase);

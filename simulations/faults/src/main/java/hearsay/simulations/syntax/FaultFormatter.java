@@ -185,7 +185,8 @@ public final class FaultFormatter {
                                     formatRunbook(restarts) + formatDirectives(restarts));
             case Fault.ClockJump jump -> ", by = " + Quantities.of(jump.by());
             case Fault.ClockDrift drift -> ", ppm = " + drift.partsPerMillion();
-            case Partition partition -> ", clients = " + FaultKeywords.keyword(partition.clients());
+            case Partition partition ->
+                    ", clients = " + ScenarioSection.keyword(partition.clients());
             case Fault.Delay delay ->
                     ", latency = " + ConfigUtil.quoteString(delay.latency().toString());
             case Fault.Loss loss -> ", probability = " + loss.probability();

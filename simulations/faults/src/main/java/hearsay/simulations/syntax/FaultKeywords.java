@@ -282,13 +282,7 @@ public final class FaultKeywords {
 
     private static Clients parseClients(String text) {
         return ScenarioSection.parseChoice(
-                KeywordAliases.currentName(text), "word", Clients.values(), FaultKeywords::keyword);
-    }
-
-    /// Returns the keyword for a [Clients] constant. The constant keeps its old name, because the
-    /// name seeds the fault's random generator.
-    public static String keyword(Clients clients) {
-        return KeywordAliases.currentName(ScenarioSection.keyword(clients));
+                text, "word", Clients.values(), ScenarioSection::keyword);
     }
 
     private static double readProbability(ScenarioSection section) {

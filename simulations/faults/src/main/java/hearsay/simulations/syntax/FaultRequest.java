@@ -34,7 +34,7 @@ public record FaultRequest(
             Set.of("heal", "release", "ring", "halves", "clock-jump", "clock-drift");
 
     public FaultRequest {
-        keyword = KeywordAliases.currentName(keyword);
+        keyword = KeywordAliases.keywordOf(keyword);
     }
 
     /// Parses a line such as `pause = master of slot 0, for = 2s`.
@@ -43,7 +43,7 @@ public record FaultRequest(
     public static FaultRequest parse(String line) {
         var values = new TreeMap<String, String>();
         try {
-            HoconReader.parseInline(KeywordAliases.quoteColonTargets(line), "fault")
+            HoconReader.parseInline(line, "fault")
                     .root()
                     .forEach((key, value) -> values.put(key, String.valueOf(value.unwrapped())));
         } catch (ConfigException e) {

@@ -11,7 +11,6 @@ import com.typesafe.config.ConfigIncluderURL;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOriginFactory;
 import com.typesafe.config.ConfigParseOptions;
-import com.typesafe.config.ConfigValue;
 import hearsay.simulations.text.ControlCharacters;
 import hearsay.simulations.text.InputException;
 import hearsay.simulations.text.TextFileReader;
@@ -21,6 +20,8 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Enumeration;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -117,7 +118,7 @@ public final class HoconReader {
         ConfigParseOptions options() {
             var options = ConfigParseOptions.defaults().setIncluder(this).setAllowMissing(false);
             return kind == Kind.RESOURCE
-                    ? options.setClassLoader(KeywordAliases.includeLoader())
+                    ? options.setClassLoader(includeLoader())
                     : options.setOriginDescription(source);
         }
 
@@ -240,10 +241,10 @@ public final class HoconReader {
                 return ConfigFactory.parseFile(
                                 file.toFile(), ConfigParseOptions.defaults().setAllowMissing(false))
                         .root();
-            String content = KeywordAliases.quoteColonTargets(TextFileReader.readHocon(file));
+            String content = TextFileReader.readHocon(file);
             if (fileKind == Kind.FILE) lint.accept(content, name);
             var options = new Includer(fileKind, name, content, depth + 1).options();
-            return withFileOrigins(ConfigFactory.parseString(content, options).root(), name);
+            return ConfigFactory.parseString(content, options).root();
         }
 
         /// The library does not pass on the line of an include, so this searches for the name.
@@ -270,16 +271,19 @@ public final class HoconReader {
         return isExact ? Stream.of(path).filter(Files::isRegularFile).toList() : files;
     }
 
-    /// [KeywordAliases] recognizes an included value by the URL of its origin.
-    private static ConfigObject withFileOrigins(ConfigObject object, String file) {
-        ConfigObject result = object;
-        for (var entry : object.entrySet()) {
-            ConfigValue value = entry.getValue();
-            if (value.origin().url() != null) continue;
-            var origin =
-                    ConfigOriginFactory.newFile(file).withLineNumber(value.origin().lineNumber());
-            result = result.withValue(entry.getKey(), value.withOrigin(origin));
-        }
-        return result;
+    /// Returns the class loader for `include`. It also finds the built-in scenarios, which the test
+    /// kit keeps off the user's class path.
+    private static ClassLoader includeLoader() {
+        return new ClassLoader(Thread.currentThread().getContextClassLoader()) {
+            @Override
+            public Enumeration<URL> getResources(String name) {
+                List<URL> found = getParent().resources(name).toList();
+                if (found.isEmpty())
+                    found = HoconReader.class.getClassLoader().resources(name).toList();
+                // Two copies of a built-in scenario cannot be merged, because they use parameters.
+                boolean isBuiltIn = name.startsWith("scenarios/") && !found.isEmpty();
+                return Collections.enumeration(isBuiltIn ? List.of(found.getFirst()) : found);
+            }
+        };
     }
 }

@@ -26,7 +26,7 @@ public final class ImmediateFault {
 
     /// Returns the keyword for which a word such as `kill` is an alias, or else the word itself.
     public static String currentName(String keyword) {
-        return KeywordAliases.currentName(keyword);
+        return KeywordAliases.keywordOf(keyword);
     }
 
     /// @throws InvalidScenarioException if the fault is invalid; each error's `where` is the name

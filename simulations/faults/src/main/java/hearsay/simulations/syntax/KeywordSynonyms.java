@@ -53,6 +53,8 @@ public final class KeywordSynonyms {
                     synonymsOf("failover", "promote switchover takeover handover"),
                     synonymsOf("reshard", "migrate move rebalance"),
                     synonymsOf("random", "chaos choose oneof"),
+                    synonymsOf("send", "tell execute"),
+                    synonymsOf("with-targets", "withaimed"),
                     // Times and durations.
                     synonymsOf("at", "when start begin time"),
                     synonymsOf("every", "each interval period repeat"),
@@ -60,11 +62,11 @@ public final class KeywordSynonyms {
                     synonymsOf("until", "to end"),
                     synonymsOf("from", "since start"),
                     // Scenario sections.
-                    synonymsOf("faults", "failures events chaos nemesis problems"),
+                    synonymsOf("faults", "failures events chaos nemesis problems troubles"),
                     synonymsOf("workloads", "clients load traffic"),
                     synonymsOf("about", "description title name summary"),
                     synonymsOf("lasts", "duration length time for"),
-                    synonymsOf("invariants", "checks assertions properties"),
+                    synonymsOf("invariants", "checks assertions properties laws"),
                     synonymsOf("world", "cluster topology nodes"),
                     synonymsOf("parameters", "params variables settings"),
                     // World and workloads.

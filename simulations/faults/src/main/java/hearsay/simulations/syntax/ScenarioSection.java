@@ -51,8 +51,8 @@ public final class ScenarioSection {
         return new ScenarioSection(root, new ScenarioErrors());
     }
 
-    /// Returns this section with deprecated keywords replaced by their current names.
-    public ScenarioSection withCurrentNames() {
+    /// Returns this section with a fault's keyword in place of its alias, such as `kill`.
+    public ScenarioSection withoutAliases() {
         return new ScenarioSection(root, KeywordAliases.resolve(object, errors), errors);
     }
 

@@ -7,6 +7,7 @@ import hearsay.simulations.claim.metric.MetricCollector;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.limit.Bound;
 import hearsay.simulations.measure.Measurements;
+import hearsay.simulations.scenario.OldWords;
 import hearsay.simulations.syntax.HoconReader;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.ArrayList;
@@ -77,7 +78,7 @@ final class ClaimParser {
                     0, "a claim file must be named after its chapter and a number, as in R10.conf");
         try {
             var hocon = new HoconReader();
-            Config root = hocon.parse(text, fileName);
+            Config root = hocon.parse(OldWords.renameIncludes(text), fileName);
             hocon.warnings()
                     .forEach(each -> System.err.println(Kind.MISSING_INCLUDE.of(each).describe()));
             Config claim = replaceAliases(root.getConfig("claim"));

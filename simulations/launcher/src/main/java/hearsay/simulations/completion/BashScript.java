@@ -18,7 +18,7 @@ final class BashScript {
                     dir=${dir%/}
                     if [ -d "$dir" ]; then printf '%s ' "${dir##*/}"; fi
                 done
-                printf 'all all-masters all-replicas'
+                printf 'all'
             }
 
             _hearsay() {

@@ -25,7 +25,7 @@ final class FishScript {
                 for dir in .hearsay/*/
                     string match -r '[0-9]+(?=/$)' $dir
                 end
-                printf '%s\\n' all all-masters all-replicas
+                printf '%s\\n' all
             end
 
             complete -c hearsay -f

@@ -21,7 +21,7 @@ final class ZshScript {
                         (*/--dir) dir=${words[i + 1]} ;;
                     esac
                 done
-                local -a nodes=("$dir"/[0-9]*(N/:t) all all-masters all-replicas)
+                local -a nodes=("$dir"/[0-9]*(N/:t) all)
                 case "$at ${words[CURRENT - 1]}" in
             @FLAGS@
                     (*)

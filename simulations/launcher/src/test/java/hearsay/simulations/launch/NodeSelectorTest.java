@@ -48,13 +48,13 @@ class NodeSelectorTest {
         assertThat(ports(cluster, "7003")).containsExactly(7003);
         assertThat(ports(cluster, "bbbb2")).containsExactly(7003);
         assertThat(ports(cluster, "CC")).containsExactly(7004);
-        assertThat(ports(cluster, "master-of:slot:8191")).containsExactly(7000);
-        assertThat(ports(cluster, "master-of:slot:8192")).containsExactly(7001);
-        assertThat(ports(cluster, "master-of:key:foo")).containsExactly(7001); // slot 12182
-        assertThat(ports(cluster, "replica-of:slot:0")).containsExactly(7002);
-        assertThat(ports(cluster, "replicas-of:slot:0")).containsExactly(7002, 7004);
-        assertThat(ports(cluster, "all-masters")).containsExactly(7000, 7001);
-        assertThat(ports(cluster, "all-replicas")).containsExactly(7002, 7003, 7004);
+        assertThat(ports(cluster, "master of slot 8191")).containsExactly(7000);
+        assertThat(ports(cluster, "master of slot 8192")).containsExactly(7001);
+        assertThat(ports(cluster, "master of key foo")).containsExactly(7001); // slot 12182
+        assertThat(ports(cluster, "first replica of slot 0")).containsExactly(7002);
+        assertThat(ports(cluster, "replicas of slot 0")).containsExactly(7002, 7004);
+        assertThat(ports(cluster, "all masters")).containsExactly(7000, 7001);
+        assertThat(ports(cluster, "all replicas")).containsExactly(7002, 7003, 7004);
         assertThat(ports(cluster, "all")).hasSize(5);
     }
 
@@ -71,7 +71,7 @@ class NodeSelectorTest {
                                 List.of("7000,7003,", "from", "master", "of", "key", "foo")))
                 .map(List::copyOf)
                 .containsExactly(List.of(7000, 7003), List.of(7001));
-        assertThat(selector.resolve(List.of("master-of:key:{foo}, a b", "7004")))
+        assertThat(selector.resolve(List.of("master of key {foo}a", "7004")))
                 .map(row -> row.member().port())
                 .containsExactly(7001, 7004);
         assertThatThrownBy(() -> selector.resolveSides(List.of("7000", "from")))
@@ -87,8 +87,8 @@ class NodeSelectorTest {
     @Test
     void selects_promoted_replica_as_master_after_failover() {
         ClusterOverview cluster = overviewOf(AFTER_FAILOVER, 7000);
-        assertThat(ports(cluster, "master-of:slot:0")).containsExactly(7002);
-        assertThat(ports(cluster, "replica-of:slot:0")).containsExactly(7004);
+        assertThat(ports(cluster, "master of slot 0")).containsExactly(7002);
+        assertThat(ports(cluster, "first replica of slot 0")).containsExactly(7004);
         assertThat(ports(cluster, "aaaa1")).containsExactly(7000);
     }
 
@@ -101,10 +101,10 @@ class NodeSelectorTest {
                         "",
                         "dd",
                         "aaaa",
-                        "master-of:slot:16384",
-                        "master-of:x",
-                        "replica-of:slot:",
-                        "master-of:slot:-1"))
+                        "master of slot 16384",
+                        "master of x",
+                        "first replica of slot ",
+                        "master of slot -1"))
             assertThatThrownBy(() -> new NodeSelector(cluster).resolve(List.of(name)))
                     .isInstanceOf(CommandFailedException.class)
                     .hasMessageContaining("7004");
@@ -114,7 +114,7 @@ class NodeSelectorTest {
                                                 BEFORE_FAILOVER.replace(
                                                         "slave aaaa2", "slave aaaa1"),
                                                 0))
-                                .resolve(List.of("replica-of:slot:9000")))
+                                .resolve(List.of("first replica of slot 9000")))
                 .hasMessageContaining("7001 has no replica");
     }
 
@@ -142,7 +142,7 @@ class NodeSelectorTest {
                 0, new NodeStatus(first.member(), Condition.PAUSED, Optional.empty(), List.of()));
         ClusterOverview cluster = ClusterOverview.of(statuses);
         assertThat(cluster.rows().getFirst().health()).isEqualTo("paused");
-        assertThat(ports(cluster, "master-of:slot:0")).containsExactly(7000);
+        assertThat(ports(cluster, "master of slot 0")).containsExactly(7000);
     }
 
     @Test
@@ -156,7 +156,7 @@ class NodeSelectorTest {
                                         Optional.empty(),
                                         s.report().orElseThrow().nodes()))
                         .toList();
-        assertThat(ports(ClusterOverview.of(statuses), "replicas-of:slot:0"))
+        assertThat(ports(ClusterOverview.of(statuses), "replicas of slot 0"))
                 .containsExactly(7002, 7004);
     }
 

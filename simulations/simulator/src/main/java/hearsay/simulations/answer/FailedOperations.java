@@ -17,7 +17,6 @@ public record FailedOperations(long total, SortedMap<String, Long> errors) {
 
     private static final String LATE = "late";
     private static final String HELD_BACK = "held back";
-    private static final String REFUSED = "refused";
 
     static FailedOperations of(ServiceHistory service, int scale) {
         SortedMap<String, Long> errors = new TreeMap<>();
@@ -67,7 +66,6 @@ public record FailedOperations(long total, SortedMap<String, Long> errors) {
                     case HELD_BACK -> " would have failed if sent when due";
                     case "unsent" -> were + "never sent";
                     case "dropped" -> were + "dropped by the client";
-                    case REFUSED -> were + REFUSED;
                     default -> " got " + error;
                 };
     }

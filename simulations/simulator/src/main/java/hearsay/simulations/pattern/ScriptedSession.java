@@ -47,14 +47,10 @@ public final class ScriptedSession implements Demonstration {
     private final Map<Integer, String> nodeIds = new TreeMap<>();
     private boolean hasRun;
 
-    /// Settings: `commands` holds the lines. Its released name, `say`, is still accepted.
+    /// Settings: `commands` holds the lines.
     public ScriptedSession(Settings settings) {
-        String commands = settings.text("commands", "");
-        String legacyCommands = settings.text("say", "");
-        if (!commands.isEmpty() && !legacyCommands.isEmpty())
-            throw new IllegalArgumentException("'say' is the old name of 'commands'; use only one");
         lines =
-                (commands.isEmpty() ? legacyCommands : commands)
+                settings.text("commands", "")
                         .lines()
                         .map(String::strip)
                         .filter(trimmed -> !trimmed.isEmpty())

@@ -90,7 +90,7 @@ final class FaultArgumentValidator {
     }
 
     private static boolean isFault(String keyword) {
-        return FaultKeywords.PARSERS.containsKey(KeywordAliases.currentName(keyword));
+        return FaultKeywords.PARSERS.containsKey(KeywordAliases.keywordOf(keyword));
     }
 
     /// Returns whether a line may start with this keyword. It may start with its time instead of

@@ -69,7 +69,7 @@ final class FaultReader {
 
     /// @param isFirst true if no earlier fault has hit a node
     Optional<ScheduledFault> read(ScenarioSection entry, boolean isFirst) {
-        ScenarioSection section = entry.withCurrentNames();
+        ScenarioSection section = entry.withoutAliases();
         Optional<When> when = readWhen(section);
         boolean hasPreviousTarget = !isFirst || (when.isPresent() && when.get() instanceof When.On);
         return read(section, when, hasPreviousTarget);
@@ -85,7 +85,7 @@ final class FaultReader {
         if (section.has(RANDOM)) {
             List<Fault.Random.Choice> choices = new ArrayList<>();
             for (ScenarioSection choice : section.sections(RANDOM))
-                readChoice(choice.withCurrentNames(), hasPreviousTarget).ifPresent(choices::add);
+                readChoice(choice.withoutAliases(), hasPreviousTarget).ifPresent(choices::add);
             section.close();
             return section.build(() ->
                     new ScheduledFault(

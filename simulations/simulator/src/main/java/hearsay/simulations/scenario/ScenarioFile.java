@@ -19,7 +19,6 @@ import hearsay.simulations.step.Step;
 import hearsay.simulations.syntax.HoconLimits;
 import hearsay.simulations.syntax.HoconReader;
 import hearsay.simulations.syntax.InvalidScenarioException;
-import hearsay.simulations.syntax.KeywordAliases;
 import hearsay.simulations.syntax.ScenarioErrors;
 import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.workload.ConnectionOptions;
@@ -46,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 /// Parses a [Scenario] from HOCON.
 ///
 /// ```
-/// format = 1                                             see ScenarioFormat
+/// format = 3                                             see ScenarioFormat
 /// about = "A master is killed; its replica takes over."
 /// parameters { timeout = 2s }
 /// world { node-timeout = ${timeout} }                    see WorldReader
@@ -88,6 +87,9 @@ public final class ScenarioFile {
     /// Whether this reads the scenario of a second run, which has no fix of its own.
     private boolean isFixed;
 
+    /// Whether the text is a claim file, which states no format and so may be of any release.
+    private boolean isClaim;
+
     private ScenarioFile(String file, String worldFile, ReadOptions options) {
         this.file = file;
         this.worldFile = worldFile;
@@ -121,7 +123,9 @@ public final class ScenarioFile {
     /// Parses the scenario in a claim file, whose `like` is relative to the working directory.
     public static Scenario readPartOf(
             String file, String text, SortedMap<String, String> settings) {
-        return new ScenarioFile(file, nameOf(file), ReadOptions.of(false)).read(text, settings);
+        var reader = new ScenarioFile(file, nameOf(file), ReadOptions.of(false));
+        reader.isClaim = true;
+        return reader.read(OldWords.renameIncludes(text), settings);
     }
 
     private Scenario read(String text, SortedMap<String, String> settings) {
@@ -143,17 +147,11 @@ public final class ScenarioFile {
         Config parameters = readParameters(parsed.root().get("parameters"), settings);
         Origin origin = originOfValues(text);
         if (origin == Origin.STUDY) parameters = adoptCopy(parsed, parameters, settings);
+        Config upgraded = format.upgrade(resolve(parsed, parameters));
+        if (isClaim) upgraded = OldWords.renameAll(upgraded);
         var root =
                 new ScenarioSection(
-                        KeywordAliases.resolve(
-                                WorldSettings.apply(
-                                                format.upgrade(resolve(parsed, parameters)),
-                                                origin,
-                                                settings,
-                                                parameters)
-                                        .root(),
-                                errors),
-                        errors);
+                        WorldSettings.apply(upgraded, origin, settings, parameters).root(), errors);
         boolean hasFormat = root.has(ScenarioFormat.KEY);
         root.has("parameters");
         root.has("exhibit"); // Read by the museum.
@@ -357,8 +355,7 @@ public final class ScenarioFile {
         return dot > 0 ? baseName.substring(0, dot) : baseName;
     }
 
-    private Config parse(String source, BiFunction<String, String, Config> parser) {
-        String text = KeywordAliases.quoteColonTargets(source);
+    private Config parse(String text, BiFunction<String, String, Config> parser) {
         lint(text, file);
         try {
             return parser.apply(text, file);

@@ -19,8 +19,9 @@ import java.util.regex.Pattern;
 ///
 /// | format | saved by | the next format differs in |
 /// |---|---|---|
-/// | 0, unstated | 8fc7ff73a and earlier | `retry` imitates a library; see also [OldQuantifiers] |
+/// | 0, unstated | 8fc7ff73a and earlier | `retry` imitates a library; see also [OldWords] and [OldQuantifiers] |
 /// | 1 | 6cb25b603 | the world's age is drawn, and a pooled library makes attempts of its own |
+/// | 2 | 428715858 | a conversation has `commands`, and not `say` |
 record ScenarioFormat(int number) {
     static final String KEY = "format";
 
@@ -28,15 +29,16 @@ record ScenarioFormat(int number) {
     /// one whenever a saved text changes its meaning.
     private static final List<UnaryOperator<Config>> UPGRADES =
             List.of(
-                    ScenarioFormat::keepOwnClient,
-                    scenario -> keepSingleAttempts(keepYoungWorld(scenario)));
+                    scenario -> keepOwnClient(OldWords.renameKeywords(scenario)),
+                    scenario -> keepSingleAttempts(keepYoungWorld(scenario)),
+                    OldWords::renameSay);
 
     static final int CURRENT = UPGRADES.size();
 
     /// Matches the lines that every release without a format number has saved.
     private static final Pattern SAVED_LAYOUT =
             Pattern.compile(
-                    "(?ms)^settles = .*^  clocks \\{ offset = .*^workloads = \\[$.*^faults = \\[$");
+                    "(?ms)^settles = .*^  clocks \\{ offset = .*^workloads = \\[$.*^(faults|troubles) = \\[$");
 
     /// Refuses a newer format at once, because the errors about its keys would mislead.
     static ScenarioFormat of(Config scenario, String text, ScenarioErrors errors) {

@@ -33,7 +33,7 @@ public record ScenarioTargets(SortedSet<String> words, boolean isBuiltIn, boolea
     }
 
     private static void collect(ScenarioSection entry, Set<String> words) {
-        ScenarioSection section = entry.withCurrentNames();
+        ScenarioSection section = entry.withoutAliases();
         for (String key : section.keys())
             if (TARGET_KEYS.contains(key)
                     || FaultKeywords.PARSERS.containsKey(key)

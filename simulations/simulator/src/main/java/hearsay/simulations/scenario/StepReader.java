@@ -72,7 +72,7 @@ final class StepReader {
     }
 
     private Optional<Step> read(ScenarioSection entry) {
-        ScenarioSection section = entry.withCurrentNames();
+        ScenarioSection section = entry.withoutAliases();
         List<String> keywords = section.presentKeys(KEYWORDS);
         if (keywords.size() > 1) {
             section.errors()

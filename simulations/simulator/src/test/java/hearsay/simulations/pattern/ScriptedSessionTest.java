@@ -66,16 +66,6 @@ class ScriptedSessionTest {
         assertRejects("", "commands: expected lines such as '> SET stock 5'");
     }
 
-    @Test
-    void the_released_key_is_accepted_but_not_together_with_the_current_one() {
-        var released = new Settings(Map.of("say", "GET stock"));
-        assertThatThrownBy(() -> new ScriptedSession(released))
-                .hasMessageContaining("'GET stock' is not a valid line");
-        var both = new Settings(Map.of("say", "> PING", "commands", "> PING"));
-        assertThatThrownBy(() -> new ScriptedSession(both))
-                .hasMessage("'say' is the old name of 'commands'; use only one");
-    }
-
     private static void assertRejects(String line, String expectedMessage) {
         var settings = new Settings(Map.of("commands", line));
         assertThatThrownBy(() -> new ScriptedSession(settings))

@@ -49,7 +49,7 @@ class IncludeTest {
 
     @Test
     void own_key_overrides_its_old_name_in_an_included_file() throws IOException {
-        write("common.conf", "troubles = [{ at = 1s, crash = 7000 }]");
+        write("common.conf", "faults = [{ at = 1s, crash = 7000 }]");
 
         assertThat(read("include \"common.conf\"\nfaults = []").faults()).isEmpty();
     }

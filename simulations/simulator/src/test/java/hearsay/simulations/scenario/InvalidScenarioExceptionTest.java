@@ -435,7 +435,7 @@ class InvalidScenarioExceptionTest {
                     """)
     void explains_common_syntax_errors(String fragment, String expected) {
         assertRejected(
-                "about = \"x\"\ntroubles = [{ at = 5s, " + fragment + " }]\n",
+                "about = \"x\"\nfaults = [{ at = 5s, " + fragment + " }]\n",
                 "bad.conf: 2: " + expected);
     }
 
@@ -476,7 +476,7 @@ class InvalidScenarioExceptionTest {
     }
 
     private static void assertFaultErrorStartsWith(String fault, String expected) {
-        String text = "about = \"x\"\ntroubles = [\n" + fault + "]\n";
+        String text = "about = \"x\"\nfaults = [\n" + fault + "]\n";
         var e =
                 assertThrows(
                         InvalidScenarioException.class,
@@ -485,7 +485,7 @@ class InvalidScenarioExceptionTest {
     }
 
     private static void assertFaultRejected(String fault, String expected) {
-        assertRejected("about = \"x\"\ntroubles = [\n" + fault + "]\n", "bad.conf: 3: " + expected);
+        assertRejected("about = \"x\"\nfaults = [\n" + fault + "]\n", "bad.conf: 3: " + expected);
     }
 
     private static void assertRejected(String text, String expected) {

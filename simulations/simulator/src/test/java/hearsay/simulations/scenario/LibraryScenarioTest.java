@@ -122,7 +122,7 @@ class LibraryScenarioTest {
         String saved =
                 ScenarioFormatter.of(ScenarioFixture.parse(writer("connection.library = jedis")));
         String older =
-                saved.replace("format = 2", "format = 1")
+                saved.replace("format = " + ScenarioFormat.CURRENT, "format = 1")
                         .replace("attempts = 5, pool-size", "pool-size");
 
         assertThat(saved).contains("attempts = 5, pool-size");

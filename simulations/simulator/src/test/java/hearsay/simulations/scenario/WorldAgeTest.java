@@ -57,8 +57,10 @@ class WorldAgeTest {
         String unstated = saved.replace("world.age = drawn\n", "");
 
         assertThat(ageOf(saved)).isEqualTo(WorldAge.DRAWN);
-        assertThat(ageOf(unstated.replace("format = 2", "format = 1"))).isEqualTo(WorldAge.YOUNG);
-        assertThat(ageOf(unstated.replace("format = 2", ""))).isEqualTo(WorldAge.YOUNG);
+        assertThat(ageOf(unstated.replace("format = " + ScenarioFormat.CURRENT, "format = 1")))
+                .isEqualTo(WorldAge.YOUNG);
+        assertThat(ageOf(unstated.replace("format = " + ScenarioFormat.CURRENT, "")))
+                .isEqualTo(WorldAge.YOUNG);
     }
 
     private static final String SAVE_POINT =

@@ -156,7 +156,7 @@ public final class SituationReader {
         List<String> keywords =
                 options.keySet().stream()
                         .filter(key ->
-                                FaultKeywords.PARSERS.containsKey(KeywordAliases.currentName(key)))
+                                FaultKeywords.PARSERS.containsKey(KeywordAliases.keywordOf(key)))
                         .toList();
         require(
                 keywords.size() == 1,
