@@ -38,6 +38,26 @@ class SavedScenariosIT {
         CliResult.run("sim", StoredData.path("scenarios/" + name).toString()).assertSuccess();
     }
 
+    @Test
+    void scenario_with_the_first_words_is_recognized_as_saved() throws IOException {
+        String first = Files.readString(StoredData.path("scenarios/6dde047e/kill-master.conf"));
+        String faults =
+                """
+                troubles = [
+                  { at = 1s, tell = 7000, command = "PING" }
+                  { at = 2s, isolate = 7004, clients = with-aimed, for = 1s }
+                """;
+        Path file = write("first.conf", first.replace("troubles = [\n", faults));
+        Path saved = directory.resolve("saved.conf");
+
+        CliResult.run("sim", file.toString(), "--second-runs=0", "--save=" + saved).assertSuccess();
+
+        assertThat(saved)
+                .content()
+                .contains("age = young", "send = 7000", "clients = with-targets")
+                .contains("crash = master of slot 0");
+    }
+
     /// Each limit is far from the release's result, so another history does not change the exit
     /// code. `dns-young-cache` meets its limit only if the resolver's cache is new at the start.
     @ParameterizedTest
