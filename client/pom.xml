@@ -33,32 +33,6 @@
     </dependency>
   </dependencies>
 
-  <build>
-    <plugins>
-      <!-- The test kit's API includes these classes. They are compiled again for Java 17, so that a JVM that is too
-           old for the nodes gets a clear message. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>for-java-17</id>
-            <goals>
-              <goal>compile</goal>
-            </goals>
-            <configuration>
-              <release>17</release>
-              <includes>
-                <include>hearsay/client/connection/Reply.java</include>
-                <include>hearsay/client/connection/Pretty.java</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
-
   <profiles>
     <profile>
       <id>tests</id>

@@ -13,34 +13,6 @@
   <artifactId>gossip</artifactId>
   <description>How nodes agree on who serves what.</description>
 
-  <build>
-    <plugins>
-      <!-- The test kit's API includes these classes. They are compiled again for Java 17, so that a JVM that is too
-           old for the nodes gets a clear message. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>for-java-17</id>
-            <goals>
-              <goal>compile</goal>
-            </goals>
-            <configuration>
-              <release>17</release>
-              <includes>
-                <include>hearsay/gossip/bus/*</include>
-                <include>hearsay/gossip/model/*</include>
-                <include>hearsay/gossip/routing/HashSlot.java</include>
-                <include>hearsay/rules/*</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
-
   <profiles>
     <profile>
       <id>tests</id>

@@ -149,27 +149,6 @@
   <build>
     <finalName>node</finalName>
     <plugins>
-      <!-- The test kit's API includes these classes. They are compiled again for Java 17, so that a JVM that is too
-           old for the nodes gets a clear message. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>for-java-17</id>
-            <goals>
-              <goal>compile</goal>
-            </goals>
-            <configuration>
-              <release>17</release>
-              <includes>
-                <include>hearsay/node/resp/D*.java</include>
-                <include>hearsay/node/resp/Grisu.java</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- target/ receives everything that a node's JVM needs: node.jar, lib/ (listed in the jar's manifest) and
            jvm.options. -->
       <plugin>

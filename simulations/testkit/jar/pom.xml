@@ -47,8 +47,6 @@
   <properties>
     <bundle.name>classes</bundle.name>
     <users.pom>kit.pom</users.pom>
-    <!-- So that a JVM that is too old for the nodes can report it. -->
-    <maven.compiler.release>17</maven.compiler.release>
     <!-- The oldest JUnit that the kit works with. -->
     <oldest.junit.version>5.10.0</oldest.junit.version>
     <api.classes>hearsay/simulations/junit/*,hearsay/simulations/hosting/*,hearsay/simulations/reply/*,hearsay/client/connection/Reply.class,hearsay/client/connection/Reply$*,hearsay/client/connection/Pretty.class,hearsay/gossip/bus/*,hearsay/gossip/model/*,hearsay/gossip/routing/HashSlot.class,hearsay/rules/*,hearsay/node/resp/D*,hearsay/node/resp/Grisu*</api.classes>
@@ -97,7 +95,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
       </plugin>
-      <!-- Unpacks the API classes, which their modules compiled for Java 17. -->
+      <!-- Unpacks the API classes from their modules. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -45,7 +45,6 @@ public final class Gossip extends AbstractList<GossipEntry> {
     private int size;
 
     private int failingCount;
-    private long viewDigest;
 
     private @Nullable Roster roster;
     private int[] stretches = {};
@@ -159,24 +158,6 @@ public final class Gossip extends AbstractList<GossipEntry> {
         if (pings != null) pings = Arrays.copyOf(pings, capacity);
         if (looseEntries != null) looseEntries = Arrays.copyOf(looseEntries, capacity);
         if (failedRanks != null) failedRanks = Arrays.copyOf(failedRanks, capacity);
-    }
-
-    /// Attaches a digest of the sender's view. Only valid if the sender suspects no node.
-    ///
-    /// @param digest a digest of the nodes that the sender knows and of which have failed; not sent
-    ///   on the wire
-    /// @deprecated no member reads the digest any more
-    @Deprecated
-    public void knows(long digest) {
-        viewDigest = digest;
-    }
-
-    /// Returns the digest of the sender's view, or 0 if it suspects a node or attached none.
-    ///
-    /// @deprecated no member attaches a digest any more
-    @Deprecated
-    public long knowledge() {
-        return viewDigest;
     }
 
     // ---- Stretches. ----

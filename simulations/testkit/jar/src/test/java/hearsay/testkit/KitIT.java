@@ -7,7 +7,6 @@ import hearsay.simulations.junit.Cluster;
 import hearsay.simulations.junit.HearsayCluster;
 import hearsay.simulations.junit.Protection;
 import hearsay.simulations.junit.Redis;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -19,9 +18,6 @@ import org.junit.jupiter.api.Test;
 /// are bundled as data.
 @HearsayCluster(masters = 3, replicas = 1)
 class KitIT {
-
-    /// The class file major version of Java 17.
-    private static final int JAVA_17 = 61;
 
     @Test
     void only_the_api_is_on_the_class_path() throws IOException, URISyntaxException {
@@ -45,24 +41,6 @@ class KitIT {
                         "hearsay/simulations/hosting",
                         "hearsay/simulations/junit",
                         "hearsay/simulations/reply");
-    }
-
-    /// A class with another version would have been included by mistake, and would shadow the
-    /// nodes' own copy.
-    @Test
-    void every_class_of_the_api_is_one_for_java_17() throws IOException, URISyntaxException {
-        var kit =
-                Path.of(Cluster.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-        var later = new TreeSet<String>();
-        try (var files = Files.walk(kit)) {
-            for (var file : files.filter(f -> f.toString().endsWith(".class")).toList()) {
-                try (var in = new DataInputStream(Files.newInputStream(file))) {
-                    in.skipNBytes(6); // The magic number and the minor version.
-                    if (in.readUnsignedShort() != JAVA_17) later.add(kit.relativize(file) + "");
-                }
-            }
-        }
-        assertThat(later).isEmpty();
     }
 
     @Test

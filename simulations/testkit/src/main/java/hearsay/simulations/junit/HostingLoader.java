@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 /// on the class path, where `hearsay:simulations` puts it. Likewise locates the simulator.
 final class HostingLoader {
 
-    private static final int MIN_JAVA_VERSION = 25;
-
     /// The cached instance. It is collected if memory is low and no node is running; the classes
     /// are then reloaded.
     private static SoftReference<@Nullable Hosting> cache = new SoftReference<>(null);
@@ -36,7 +34,6 @@ final class HostingLoader {
 
     private HostingLoader() {}
 
-    /// @throws IllegalStateException if this JVM is too old
     static Hosting hosting() {
         var simulated = SIMULATED.get();
         return simulated == null ? realHosting() : simulated;
@@ -123,14 +120,6 @@ final class HostingLoader {
     }
 
     private static ClassLoader loaderOf(Function<BundledJars, BundledClasses> selection) {
-        int javaVersion = Runtime.version().feature();
-        if (javaVersion < MIN_JAVA_VERSION)
-            throw new IllegalStateException(
-                    "Hearsay's nodes need Java %s or newer, and these tests run on %s in %s: let Maven, Gradle or the IDE run them with a newer one."
-                            .formatted(
-                                    MIN_JAVA_VERSION,
-                                    Runtime.version(),
-                                    System.getProperty("java.home")));
         if (jars == null) jars = BundledJars.find();
         return jars == null
                 ? HostingLoader.class.getClassLoader()
