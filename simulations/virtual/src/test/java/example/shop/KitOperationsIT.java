@@ -19,6 +19,7 @@ import hearsay.simulations.junit.Simulated;
 import hearsay.tiers.ComputeOnly;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
@@ -40,6 +41,21 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 class KitOperationsIT {
 
     private static final int SLOT = Cluster.slot("basket");
+
+    /// All simulated threads share one carrier, which must not carry the scope from one to another.
+    @Test
+    @HearsayRedis
+    void optionally_covers_only_its_own_thread_and_lasts_across_a_wait(Redis redis) {
+        redis.optionally(() -> {
+            CompletableFuture.runAsync(() -> redis.inject(ClientFault.dropReply().command("INCR")))
+                    .join();
+            redis.inject(ClientFault.dropReply().command("DECR"));
+        });
+
+        assertThatThrownBy(redis::close)
+                .hasMessageContaining("INCR")
+                .hasMessageNotContaining("DECR");
+    }
 
     @Test
     @HearsayCluster(users = {"default off", "app on >secret ~* &* +@all"})

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// classes that use them.
 public final class SocketGuard extends ProxySelector {
 
-    private static final ThreadLocal<Boolean> IS_SIMULATED = ThreadLocal.withInitial(() -> false);
+    private static final ScopedValue<Boolean> IS_SIMULATED = ScopedValue.newInstance();
 
     /// An error, so that the code's own exception handlers do not swallow it.
     public static final class RealSocketError extends Error {
@@ -41,21 +41,19 @@ public final class SocketGuard extends ProxySelector {
     /// @throws SimulationBlockedException if it tries to
     public static <T> T run(Supplier<T> code) {
         install();
-        boolean wasSimulated = IS_SIMULATED.get();
-        IS_SIMULATED.set(true);
         try {
-            return code.get();
+            return ScopedValue.where(IS_SIMULATED, true).call(code::get);
         } catch (RealSocketError e) {
             throw new SimulationBlockedException(e);
-        } finally {
-            IS_SIMULATED.set(wasSimulated);
         }
     }
 
-    /// Forbids real sockets on the current thread from now on.
-    static void guardCurrentThread() {
+    /// Runs a task that must not open sockets.
+    ///
+    /// @throws RealSocketError if it tries to
+    static void runTask(Runnable task) {
         install();
-        IS_SIMULATED.set(true);
+        ScopedValue.where(IS_SIMULATED, true).run(task);
     }
 
     private static synchronized void install() {
@@ -65,7 +63,7 @@ public final class SocketGuard extends ProxySelector {
 
     @Override
     public List<Proxy> select(URI uri) {
-        if (IS_SIMULATED.get())
+        if (IS_SIMULATED.isBound())
             throw new RealSocketError(
                     "The simulated code connects to " + uri.getHost() + ":" + uri.getPort());
         return previous == null ? List.of(Proxy.NO_PROXY) : previous.select(uri);

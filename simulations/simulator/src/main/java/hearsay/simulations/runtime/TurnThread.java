@@ -42,8 +42,7 @@ abstract class TurnThread {
     /// Runs the task to completion, capturing anything it throws.
     final void runTask(Runnable work) {
         try {
-            SocketGuard.guardCurrentThread();
-            work.run();
+            SocketGuard.runTask(work);
         } catch (Throwable t) {
             error = t;
         }

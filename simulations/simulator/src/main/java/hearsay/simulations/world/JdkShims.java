@@ -10,7 +10,6 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /// Replacements that user code calls instead of the JDK methods of the same names. Clocks, sleeping
 /// and randomness come from the simulated process that runs the code.
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// are constant.
 public final class JdkShims {
 
-    private static final ThreadLocal<@Nullable TimeAndChance> PROCESS = new ThreadLocal<>();
+    private static final ScopedValue<TimeAndChance> PROCESS = ScopedValue.newInstance();
 
     /// Number of reads of an unchanged clock after which the code is assumed to be busy-waiting,
     /// and time is advanced.
@@ -39,35 +38,23 @@ public final class JdkShims {
 
     /// Runs code in the context of the given process.
     public static <T> T callIn(TimeAndChance process, Supplier<T> code) {
-        TimeAndChance previous = PROCESS.get();
-        PROCESS.set(process);
-        try {
-            return code.get();
-        } finally {
-            PROCESS.set(previous);
-        }
+        return ScopedValue.where(PROCESS, process).call(code::get);
     }
 
     static void run(TimeAndChance process, Runnable code) {
-        var unused =
-                callIn(
-                        process,
-                        () -> {
-                            code.run();
-                            return process;
-                        });
+        ScopedValue.where(PROCESS, process).run(code);
     }
 
     public static long currentTimeMillis() {
+        if (!PROCESS.isBound()) return 0;
         TimeAndChance process = PROCESS.get();
-        if (process == null) return 0;
         onClockRead(process);
         return process.currentTimeMillis();
     }
 
     public static long nanoTime() {
+        if (!PROCESS.isBound()) return 0;
         TimeAndChance process = PROCESS.get();
-        if (process == null) return 0;
         onClockRead(process);
         return process.nanoTime();
     }
@@ -89,8 +76,7 @@ public final class JdkShims {
     }
 
     public static void sleep(Duration time) {
-        TimeAndChance process = PROCESS.get();
-        if (process != null && time.isPositive()) process.sleep(time);
+        if (PROCESS.isBound() && time.isPositive()) PROCESS.get().sleep(time);
     }
 
     public static double random() {
@@ -106,8 +92,7 @@ public final class JdkShims {
     }
 
     private static RandomGenerator rng() {
-        TimeAndChance process = PROCESS.get();
-        return process == null ? new SplittableRandom(1) : process.random();
+        return PROCESS.isBound() ? PROCESS.get().random() : new SplittableRandom(1);
     }
 
     public static Clock systemUTC() {

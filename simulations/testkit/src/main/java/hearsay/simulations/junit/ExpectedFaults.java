@@ -50,8 +50,8 @@ final class ExpectedFaults {
 
     private final Queue<Expectation> expectations = new ConcurrentLinkedQueue<>();
 
-    /// The threads that are inside [#optionally], each as often as it has entered.
-    private final Queue<Thread> optionalThreads = new ConcurrentLinkedQueue<>();
+    /// Bound on a thread while it is inside [#optionally].
+    private final ScopedValue<Boolean> optionalScope = ScopedValue.newInstance();
 
     /// @param whyNoHits explains a count of 0
     Expectation add(String text, LongSupplier hits, Supplier<String> whyNoHits) {
@@ -82,16 +82,11 @@ final class ExpectedFaults {
     }
 
     boolean isInsideOptionally() {
-        return optionalThreads.contains(Thread.currentThread());
+        return optionalScope.isBound();
     }
 
     void optionally(Runnable action) {
-        optionalThreads.add(Thread.currentThread());
-        try {
-            action.run();
-        } finally {
-            optionalThreads.remove(Thread.currentThread());
-        }
+        ScopedValue.where(optionalScope, true).run(action);
     }
 
     /// Returns the failure for the faults without effect, or null if there are none, and forgets
