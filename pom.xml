@@ -36,8 +36,9 @@
     <module>simulations/launcher</module>
     <module>simulations/run</module>
     <module>simulations/review</module>
-    <module>simulations/lab</module>
     <module>simulations/search</module>
+    <module>simulations/claims</module>
+    <module>simulations/dev</module>
     <module>simulations/serve</module>
     <module>simulations/install/library</module>
     <module>simulations/testkit/nodes</module>
@@ -219,7 +220,12 @@
       </dependency>
       <dependency>
         <groupId>hearsay</groupId>
-        <artifactId>lab</artifactId>
+        <artifactId>claims</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>hearsay</groupId>
+        <artifactId>dev</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -23,7 +23,11 @@
   <dependencies>
     <dependency>
       <groupId>hearsay</groupId>
-      <artifactId>lab</artifactId>
+      <artifactId>claims</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>hearsay</groupId>
+      <artifactId>review</artifactId>
     </dependency>
     <dependency>
       <groupId>hearsay</groupId>
@@ -61,24 +65,6 @@
             </manifest>
           </archive>
         </configuration>
-        <executions>
-          <!-- The same jar at the path of earlier releases, which users compile their workloads against. -->
-          <execution>
-            <id>released-path</id>
-            <goals>
-              <goal>jar</goal>
-            </goals>
-            <configuration>
-              <attach>false</attach>
-              <outputDirectory>${project.basedir}/../lab/target</outputDirectory>
-              <archive>
-                <manifest>
-                  <classpathPrefix>../../cli/target/lib/</classpathPrefix>
-                </manifest>
-              </archive>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -189,6 +175,17 @@
         <dependency>
           <groupId>hearsay</groupId>
           <artifactId>test-helpers</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <!-- The rules for the architecture and for command lines also apply to dev. -->
+        <dependency>
+          <groupId>hearsay</groupId>
+          <artifactId>dev</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>redis.clients</groupId>
+          <artifactId>jedis</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>

@@ -59,7 +59,7 @@
         </dependency>
         <dependency>
           <groupId>hearsay</groupId>
-          <artifactId>lab</artifactId>
+          <artifactId>claims</artifactId>
           <scope>test</scope>
           <exclusions>
             <exclusion>

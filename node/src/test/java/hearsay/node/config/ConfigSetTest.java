@@ -187,7 +187,7 @@ class ConfigSetTest {
     void referenced_tests_exist_and_mention_their_directives() throws IOException {
         var sources = new TreeMap<String, Path>();
         for (var module :
-                List.of("node", "simulations/simulator", "simulations/lab", "simulations/cli")) {
+                List.of("node", "simulations/simulator", "simulations/dev", "simulations/cli")) {
             try (var files = Files.walk(Path.of("..", module, "src/test/java"))) {
                 files.forEach(file -> sources.put(file.getFileName().toString(), file));
             }

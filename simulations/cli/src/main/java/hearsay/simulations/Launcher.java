@@ -1,12 +1,12 @@
 package hearsay.simulations;
 
 import hearsay.node.log.LibraryLog;
+import hearsay.simulations.calibrate.CalibrateCommand;
 import hearsay.simulations.claim.ClaimsCommand;
 import hearsay.simulations.clients.ClientsCommand;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.ProgramName;
-import hearsay.simulations.experiment.DevCommand;
 import hearsay.simulations.explain.ExplainCommand;
 import hearsay.simulations.hosts.HostCommand;
 import hearsay.simulations.launch.AddCommand;
@@ -116,12 +116,13 @@ public final class Launcher {
                                     FixCommand.class)),
                     new Noun(
                             "check",
-                            "Tests the protocol, client libraries, or common claims about Redis.",
+                            "Tests the protocol, client libraries, or common claims about Redis, and calibrates the simulator.",
                             "protocol election",
                             List.of(
                                     ProtocolCommand.class,
                                     ClientsCommand.class,
-                                    ClaimsCommand.class)));
+                                    ClaimsCommand.class,
+                                    CalibrateCommand.class)));
 
     private static final Set<String> SHORT_COMMANDS =
             Set.of("status", "wait", "kill", "crash", "pause", "resume", "failover", "fault");
@@ -184,7 +185,6 @@ public final class Launcher {
             if (hasName(command, isWanted)) root.addSubcommand(command);
         for (Noun noun : NOUNS) if (isWanted.test(noun.name())) root.addSubcommand(group(noun));
         if (isWanted.test("run")) root.addSubcommand(RunCommand.class);
-        if (isWanted.test("dev")) root.addSubcommand(DevCommand.class);
         return root;
     }
 

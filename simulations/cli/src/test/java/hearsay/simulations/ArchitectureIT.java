@@ -78,7 +78,8 @@ class ArchitectureIT {
                     "run",
                     "review",
                     "search",
-                    "lab",
+                    "claims",
+                    "dev",
                     "serve",
                     "clients",
                     "cli");
@@ -119,7 +120,8 @@ class ArchitectureIT {
                                     "launcher",
                                     "run",
                                     "review",
-                                    "lab",
+                                    "claims",
+                                    "dev",
                                     "serve",
                                     "clients",
                                     "cli"));
@@ -168,11 +170,11 @@ class ArchitectureIT {
     }
 
     @Test
-    void only_the_command_line_depends_on_the_maintainers_tools() {
+    void nothing_in_a_release_depends_on_dev() {
         noClasses()
-                .that(isPartOf("search", "serve", "clients"))
+                .that(isPartOf("dev").negate())
                 .should()
-                .dependOnClassesThat(isPartOf("lab"))
+                .dependOnClassesThat(isPartOf("dev"))
                 .check(PRODUCTION_CLASSES);
     }
 

@@ -32,7 +32,7 @@ class FlagsTest {
 
     private static void collectLabels(CommandLine command, Map<String, Set<String>> labels) {
         var spec = command.getCommandSpec();
-        if (spec.usageMessage().hidden() || spec.name().equals("dev")) return;
+        if (spec.usageMessage().hidden()) return;
         for (var option : spec.options())
             if (!option.hidden())
                 labels.computeIfAbsent(option.longestName(), name -> new TreeSet<>())

@@ -31,7 +31,7 @@ class JsonOutputTest {
 
     @Test
     void every_command_with_a_result_has_the_option() {
-        assertThat(commandsWithoutOption(Launcher.commandLine().getCommandSpec(), ""))
+        assertThat(commandsWithoutOption(AllCommands.commandLine().getCommandSpec(), ""))
                 .isSubsetOf(WITHOUT_RESULT);
     }
 

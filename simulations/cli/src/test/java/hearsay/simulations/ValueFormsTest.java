@@ -27,7 +27,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /// Checks that all commands accept the same forms of times, sizes and seeds.
 class ValueFormsTest {
 
-    private static final CommandLine HEARSAY = Launcher.commandLine();
+    private static final CommandLine HEARSAY = AllCommands.commandLine();
 
     private static final Set<String> LABELS =
             Set.of("TIME", "SIZE", "NAME=SIZE", SeedsOption.LABEL);
@@ -44,7 +44,6 @@ class ValueFormsTest {
     private static final Map<String, ITypeConverter<?>> PASSED_ON =
             Map.of(
                     "up --heap", HeapSize::options,
-                    "dev reshard --heap", HeapSize::options,
                     "dev measure --heap", HeapSize::options,
                     "delay TIME", Latency::parse,
                     "fault --by",
@@ -146,8 +145,7 @@ class ValueFormsTest {
                         "--cluster-node-timeout",
                         "--down-after",
                         "--failover-timeout",
-                        "--stall",
-                        "--cut-replication" ->
+                        "--stall" ->
                         assertThat(List.of(time.parse("30"), time.parse("30ms")))
                                 .as(time.name())
                                 .hasToString("[30, 30]");

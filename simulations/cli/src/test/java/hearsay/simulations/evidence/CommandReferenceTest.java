@@ -65,8 +65,6 @@ class CommandReferenceTest {
                 .filter(command -> !command.usageMessage().hidden())
                 .map(command -> {
                     var name = prefix + command.name();
-                    // The subcommands of dev are for this project's own measurements.
-                    if (name.equals("dev")) return "dev EXPERIMENT\n";
                     return wrap(name, argumentTokens(command))
                             + formatSubcommands(command, name + " ");
                 })

@@ -2,7 +2,7 @@ package hearsay.simulations.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.Launcher;
+import hearsay.simulations.AllCommands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,10 +33,10 @@ class GuideCoverageTest {
                     "test-over-http.md",
                     "test-with-actors.md");
 
-    /// The guides whose commands are only parsed, because they need downloads, other servers or the
-    /// reader's own files.
+    /// The guides whose commands are only parsed, because they need downloads, other servers, the
+    /// reader's own files or a checkout. `HistoriesIT` runs the command of `compare-histories.md`.
     private static final Set<String> PARSED_GUIDES =
-            Set.of("compare-clients.md", "write-a-driver.md");
+            Set.of("compare-clients.md", "compare-histories.md", "write-a-driver.md");
 
     /// The commands that the `hearsay` script handles itself, and the placeholder for any command.
     private static final Set<String> SCRIPT_COMMANDS =
@@ -144,7 +144,7 @@ class GuideCoverageTest {
     @Test
     void every_command_has_valid_syntax() throws IOException {
         var errors = new ArrayList<String>();
-        CommandLine parser = Launcher.commandLine();
+        CommandLine parser = AllCommands.commandLine();
         int count = 0;
         for (Path page : DocumentationTest.pages()) {
             for (var command : COMMAND.matcher(Files.readString(page)).results().toList()) {

@@ -140,7 +140,10 @@ class ProcessExperimentIT {
         assertThat(run("run", "sentinel-failover.conf", "--on", "virtual,mixed"))
                 .contains("it needs Sentinels")
                 .endsWith("exit 64");
-        assertThat(run("run", "pause-master", "--runs", "0")).endsWith("exit 64");
+        assertThat(run("run", "pause-master", "--runs", "0"))
+                .contains("'--runs': must be at least 1, but was 0")
+                .endsWith("exit 64");
+        assertThat(run("run")).contains("Missing the scenario").endsWith("exit 64");
     }
 
     private static String run(String... arguments) {

@@ -44,7 +44,8 @@ class CompletionIT {
                 .containsExactly("--maxmemory-policy");
         assertThat(complete(shell, "hearsay completion "))
                 .containsExactlyInAnyOrder("bash", "zsh", "fish");
-        assertThat(complete(shell, "hearsay dev measure ra")).containsExactly("ranks");
+        assertThat(complete(shell, "hearsay cluster reshard --method at"))
+                .containsExactly("atomic");
     }
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package hearsay.simulations.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.AllCommands;
 import hearsay.simulations.CliResult;
 import hearsay.simulations.Launcher;
 import hearsay.simulations.evidence.Checkout;
@@ -26,7 +27,7 @@ class HelpPageTest {
     private static final Pattern EXAMPLE = Pattern.compile("hearsay ([^#\\n]+)");
     private static final Pattern WORD = Pattern.compile("\"[^\"]*\"|\\S+");
 
-    private final CommandLine parser = Launcher.commandLine();
+    private final CommandLine parser = AllCommands.commandLine();
     private final String page = parser.getUsageMessage();
 
     @Test
@@ -45,7 +46,7 @@ class HelpPageTest {
                         .distinct()
                         .toList();
         var listed = COMMAND.matcher(page).results().map(match -> match.group(1)).toList();
-        assertThat(listed).hasSizeLessThanOrEqualTo(22).isSubsetOf(commands).doesNotContain("dev");
+        assertThat(listed).hasSizeLessThanOrEqualTo(22).isSubsetOf(commands);
         var help = new StringBuilder(page);
         for (String name : List.of("fault", "host", "run"))
             help.append(CliResult.run(name, "--help").assertSuccess());
@@ -135,7 +136,7 @@ class HelpPageTest {
 
     @Test
     void experiment_help_has_one_line_per_subcommand() {
-        var experiment = Objects.requireNonNull(Launcher.commandLine().getSubcommands().get("dev"));
+        var experiment = Objects.requireNonNull(parser.getSubcommands().get("dev"));
         var list =
                 experiment
                         .getUsageMessage()
@@ -148,7 +149,7 @@ class HelpPageTest {
 
     @Test
     void every_experiment_has_help_option() {
-        var experiment = Objects.requireNonNull(Launcher.commandLine().getSubcommands().get("dev"));
+        var experiment = Objects.requireNonNull(parser.getSubcommands().get("dev"));
         assertThat(experiment.getSubcommands().values())
                 .isNotEmpty()
                 .allSatisfy(entry -> assertThat(entry.getUsageMessage()).contains("--help"));

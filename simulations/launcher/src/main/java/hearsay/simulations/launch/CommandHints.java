@@ -21,6 +21,7 @@ final class CommandHints {
         }
     }
 
+    /// The name of a command comes before these, so `reshard` means a scenario only under `dev`.
     // spotless:off
     private static final List<Meaning> MEANINGS =
             List.of(
@@ -43,10 +44,15 @@ final class CommandHints {
                     new Meaning("sim", "simulate simulation sweep scenario"),
                     new Meaning("sim --list", "list scenarios examples"),
                     new Meaning("run", "experiment"),
+                    new Meaning("run kill-master", "kill-master"),
+                    new Meaning("run sentinel-failover", "sentinel-failover"),
+                    new Meaning("run aof-everysec-crash", "lost-writes"),
+                    new Meaning("run reshard", "reshard"),
                     new Meaning("review", "audit lint validate"),
                     new Meaning("search", "fuzz"),
                     new Meaning("check protocol", "test verify spec"),
                     new Meaning("check claims", "book faq questions"),
+                    new Meaning("check calibrate", "calibrate rates"),
                     new Meaning("host list", "hosts machines"),
                     new Meaning("testkit", "install junit"),
                     new Meaning("--version", "version"),
@@ -108,7 +114,7 @@ final class CommandHints {
     private static void addListed(String name, CommandLine command, Map<String, String> commands) {
         if (command.getCommandSpec().usageMessage().hidden()) return;
         commands.put(name, command.getCommandName());
-        if (name.equals("cluster") || name.equals("check"))
+        if (Set.of("cluster", "check", "dev").contains(name))
             for (String child : command.getSubcommands().keySet())
                 commands.put(child, name + " " + child);
     }

@@ -58,7 +58,7 @@ public final class MigrationProgressBar implements SlotMover.MigrationListener, 
         if (bar != null) bar.stepBy(moved);
     }
 
-    public double elapsedSeconds() {
+    private double elapsedSeconds() {
         return Math.max(
                 1e-9, (System.nanoTime() - startNanos) / (double) TimeUnit.SECONDS.toNanos(1));
     }

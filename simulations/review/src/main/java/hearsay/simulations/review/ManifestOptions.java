@@ -58,7 +58,7 @@ final class ManifestOptions {
             split = ",",
             description =
                     "With manifests: bytes per second for fork, snapshot, transfer, load and free, as"
-                            + " dev calibrate prints them.")
+                            + " check calibrate prints them.")
     private Map<String, Long> rates = new LinkedHashMap<>();
 
     @Option(

@@ -61,7 +61,7 @@ public enum WorldKind {
     }
 
     /// @throws CommandFailedException if the program is not on the PATH
-    public static void requireProgram(String program, String debianPackage) {
+    private static void requireProgram(String program, String debianPackage) {
         if (LocalSystem.findOnPath(program).isEmpty())
             throw new CommandFailedException(
                     "There is no %s on the PATH. Install it (Debian: apt-get install %s)."

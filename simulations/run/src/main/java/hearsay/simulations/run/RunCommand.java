@@ -76,7 +76,7 @@ import picocli.CommandLine.Spec;
             "Runs a scenario several times on real processes, Hearsay's or Redis', and measures it.",
             "",
             "SCENARIO is a built-in scenario (${ROOT-COMMAND-NAME} sim --list) or a file. A fault that real"
-                    + " processes cannot take is refused before anything starts. ${ROOT-COMMAND-NAME} dev has benchmarks and other measurements.",
+                    + " processes cannot take is refused before anything starts.",
             "",
             "--on jvms starts one JVM per node, and redis-server uses the one on the PATH, or that of --server. network (redis-server)"
                     + " and network-jvms add packet loss, latency and partitions; they need root on Linux.",
@@ -398,8 +398,7 @@ public final class RunCommand implements Callable<Integer> {
                         login,
                         options.get(TIMEOUT),
                         realServer().map(ServerProgram::path));
-        var experiment =
-                new ScenarioExperiment(run -> loaded, launch, ports, spec.commandLine().getOut());
+        var experiment = new ScenarioExperiment(loaded, launch, ports, spec.commandLine().getOut());
         return endsAtFailover ? experiment.untilFailover() : experiment;
     }
 

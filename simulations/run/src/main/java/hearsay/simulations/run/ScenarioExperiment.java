@@ -32,7 +32,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /// Runs a scenario on real processes: launches the nodes that it requires, and runs it the
@@ -52,7 +51,7 @@ public final class ScenarioExperiment {
     private static final int EXCERPT_LINES_BEFORE = 16;
     private static final int EXCERPT_LINES_AFTER = 4;
 
-    private final IntFunction<Scenario> scenarios;
+    private final Scenario scenario;
     private final ScenarioLauncher launch;
     private final PortRangeAllocator ports;
     private final PrintWriter out;
@@ -66,33 +65,23 @@ public final class ScenarioExperiment {
         void onOutcome(int run, RealRunOutcome outcome) throws IOException;
     }
 
-    /// @param scenarioFactory returns the scenario of each zero-based run; all must have the same
-    ///   world
     public ScenarioExperiment(
-            IntFunction<Scenario> scenarioFactory,
-            ScenarioLauncher launch,
-            PortRangeAllocator ports,
-            PrintWriter out) {
-        this.scenarios = scenarioFactory;
+            Scenario scenario, ScenarioLauncher launch, PortRangeAllocator ports, PrintWriter out) {
+        this.scenario = scenario;
         this.launch = launch;
         this.ports = ports;
         this.out = out;
     }
 
-    /// Ends each run early. See [RealScenarioRun#until].
-    public ScenarioExperiment until(Predicate<RealScenarioRun.Progress> condition) {
-        stopCondition = condition;
+    /// Ends each run shortly after all nodes know the successor of a crashed master.
+    public ScenarioExperiment untilFailover() {
+        stopCondition = progress -> progress.sinceFailover().compareTo(RESTART_DELAY) >= 0;
         mayEndEarly = true;
         return this;
     }
 
-    /// Ends each run shortly after all nodes know the successor of a crashed master.
-    public ScenarioExperiment untilFailover() {
-        return until(progress -> progress.sinceFailover().compareTo(RESTART_DELAY) >= 0);
-    }
-
     public void checkPrerequisites() {
-        launch.checkPrerequisites(scenarios.apply(0));
+        launch.checkPrerequisites(scenario);
     }
 
     /// Executes all runs, prints their progress, and returns their outcomes in seed order.
@@ -133,12 +122,10 @@ public final class ScenarioExperiment {
             throws IOException, InterruptedException {
         var outcomes = new ConcurrentSkipListMap<Integer, RealRunOutcome>();
         var nextRun = new AtomicInteger();
-        boolean isReusable =
-                !RealScenarioRun.changesMembers(scenarios.apply(0))
-                        && !scenarios.apply(0).hasSteps();
+        boolean isReusable = !RealScenarioRun.changesMembers(scenario) && !scenario.hasSteps();
         ParallelTasks.forEach(
                 clusterCount,
-                Collections.nCopies(clusterCount, scenarios.apply(0).world()),
+                Collections.nCopies(clusterCount, scenario.world()),
                 plan -> {
                     int run = nextRun.getAndIncrement();
                     while (run < runCount)
@@ -147,17 +134,17 @@ public final class ScenarioExperiment {
                             RealRunOutcome previous = null;
                             do {
                                 if (previous != null) ElectionCooldown.await(previous.result());
-                                Scenario scenario = scenarios.apply(run).withFirstPort(port);
                                 var execution =
-                                        new RealScenarioRun(group, scenario, seed + run)
+                                        new RealScenarioRun(
+                                                        group,
+                                                        scenario.withFirstPort(port),
+                                                        seed + run)
                                                 .until(stopCondition);
                                 String title =
                                         "run %s of %s, seed %s"
                                                 .formatted(run + 1, runCount, seed + run);
                                 previous =
-                                        isVerbose
-                                                ? runAndPrint(execution, scenario, title)
-                                                : execution.run();
+                                        isVerbose ? runAndPrint(execution, title) : execution.run();
                                 outcomes.put(run, previous);
                                 listener.onOutcome(run, previous);
                                 run = nextRun.getAndIncrement();
@@ -184,7 +171,7 @@ public final class ScenarioExperiment {
         return relocatedPlan.firstPort();
     }
 
-    private RealRunOutcome runAndPrint(RealScenarioRun execution, Scenario scenario, String title)
+    private RealRunOutcome runAndPrint(RealScenarioRun execution, String title)
             throws IOException, InterruptedException {
         out.println(
                 "%s: %s%s, and up to %s to settle"

@@ -1,7 +1,7 @@
 package hearsay.simulations.world;
 
 /// The speed of work on declared data, in bytes of `used_memory` per second. The defaults are what
-/// `hearsay dev calibrate` measured for Redis 7.2 with values of 500 bytes.
+/// `hearsay check calibrate` measured for Redis 7.2 with values of 500 bytes.
 ///
 /// @param fork copying the page tables, during which the process stalls
 /// @param snapshot writing an RDB, to a file or to replicas

@@ -117,7 +117,7 @@ public final class KubernetesReviewer {
                     data.isCalibrated()
                             ? "--rates"
                             : (data.notes().isEmpty() ? "" : "INFO or ")
-                                    + "default rates (hearsay dev calibrate measures yours)",
+                                    + "default rates (hearsay check calibrate measures yours)",
                     data.isCalibrated() ? data.margin() : "2");
     }
 

@@ -166,7 +166,7 @@ public final class ExperimentOptions {
     /// Returns the worlds of `--on` in command-line order, without duplicates.
     public List<WorldKind> worlds() {
         Set<WorldKind> worlds = new LinkedHashSet<>();
-        for (String name : worldsAsGiven().split(",", -1)) {
+        for (String name : option(ON).<List<String>>getValue()) {
             if (name.equals(BOTH)) worlds.addAll(List.of(WorldKind.JVMS, WorldKind.REDIS_SERVER));
             else worlds.add(parseWorld(name.strip()));
         }
@@ -178,10 +178,6 @@ public final class ExperimentOptions {
                 .filter(supportedWorlds::contains)
                 .orElseThrow(() ->
                         usageError("--on must be %s, but was '%s'.".formatted(worldNames(), name)));
-    }
-
-    public String worldsAsGiven() {
-        return String.join(",", option(ON).<List<String>>getValue());
     }
 
     private String worldNames() {
