@@ -147,7 +147,7 @@ class DocumentedOutputIT {
     void documented_event_logs_match_failover_time_seed_7() throws IOException {
         var result = ScenarioRun.runRecorded(ScenarioCatalogue.scenario("failover-time"), 7);
         var eventLog =
-                new EventLogFormatter(result.eventLog().names())
+                new EventLogFormatter(result.eventLog())
                         .of(result.eventLog().entries(), entry -> !entry.is("log"));
         int matchCount = 0;
         for (var page : DocumentationTest.pages()) {

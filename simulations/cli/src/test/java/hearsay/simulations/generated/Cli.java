@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.simulations.JsonResult;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -16,7 +15,6 @@ final class Cli {
     static final String SECOND_RUNS = "--second-runs";
 
     private static final int USAGE_ERROR = 64;
-    private static final Pattern START = Pattern.compile("it runs from ([0-9.]+)");
 
     /// Hearsay has refused a scenario as invalid.
     static final class RefusedException extends RuntimeException {
@@ -55,13 +53,12 @@ final class Cli {
 
     /// @param options further options of `sim`
     Run record(Draft draft, List<Rung> limits, String... options) {
-        double start = findStart(draft, options);
+
         Path saved = directory.resolve("run");
         Answer answer = ask(draft, limits, concat(options, "--out", saved.toString()));
         return new Run(
                 draft,
                 answer,
-                start,
                 TextFiles.read(saved.resolve("history.txt")).stream().map(Call::parse).toList(),
                 TextFiles.read(saved.resolve("events.jsonl")).stream().map(Event::parse).toList(),
                 String.join("\n", TextFiles.read(saved.resolve("story.conf"))));
@@ -87,17 +84,6 @@ final class Cli {
                 List.of(options).contains(SECOND_RUNS)
                         ? command
                         : concat(command, SECOND_RUNS, "0"));
-    }
-
-    /// Returns time 0 on the clock of the saved files. Only the refusal of a branch states it.
-    private double findStart(Draft draft, String... options) {
-        JsonResult result =
-                execute(
-                        draft.toString(),
-                        concat(options, "--at", "9999", "--fault", "crash = all"));
-        Matcher start = START.matcher(result.errors());
-        if (!start.find()) throw toException(result);
-        return Double.parseDouble(start.group(1));
     }
 
     private static String[] concat(String[] first, String... rest) {

@@ -92,7 +92,7 @@ final class OutageRecount {
         List<Event> resumes = run.events("resume");
         double longest = 0;
         for (List<Call> writes : keys) {
-            double previous = run.start();
+            double previous = 0;
             for (Call write : writes) {
                 // A late reply may have slipped through between two obstacles.
                 if (!write.isOk()

@@ -74,7 +74,7 @@ final class ReferenceRun {
                         .with("invariants.linearizable = off")
                         .with(PROBE);
         Run reference = cli.record(longer, List.of());
-        double end = reference.start() + draft.lasts();
+        double end = draft.lasts();
         String probeKeys = draft.has("workload.kind = sets") ? "set-2:" : "set:";
         var probes =
                 reference.requests().stream()

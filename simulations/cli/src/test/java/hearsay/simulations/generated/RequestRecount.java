@@ -95,7 +95,7 @@ final class RequestRecount {
 
     private static boolean hasLateClient(Run run, List<Call> requests, double timeout) {
         int clients = Integer.parseInt(run.draft().values("workload.clients").getFirst());
-        double latest = run.start() + run.draft().seconds("workload.from", 0) + timeout;
+        double latest = run.draft().seconds("workload.from", 0) + timeout;
         long early =
                 requests.stream()
                         .filter(call -> call.start() <= latest)

@@ -4,15 +4,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /// An answer with the files that `--out` has saved.
-///
-/// @param start time 0 of the scenario on the clock of those files, in seconds
-record Run(
-        Draft draft,
-        Answer answer,
-        double start,
-        List<Call> calls,
-        List<Event> log,
-        String savedScenario) {
+record Run(Draft draft, Answer answer, List<Call> calls, List<Event> log, String savedScenario) {
 
     static final String EXITS = "crash|power-cut|ended|gave-up";
 
@@ -23,8 +15,8 @@ record Run(
 
     /// Returns the time at which the clients stopped sending.
     double end() {
-        if (!draft.mayEndEarly()) return start + draft.lasts();
-        return requests().stream().mapToDouble(Call::start).max().orElse(start);
+        if (!draft.mayEndEarly()) return draft.lasts();
+        return requests().stream().mapToDouble(Call::start).max().orElse(0);
     }
 
     List<Call> requests() {
@@ -49,7 +41,7 @@ record Run(
     List<Event> events(String words) {
         var isWanted = Pattern.compile(words).asMatchPredicate();
         return log.stream()
-                .filter(event -> event.time() >= start && isWanted.test(event.word()))
+                .filter(event -> event.time() >= 0 && isWanted.test(event.word()))
                 .toList();
     }
 

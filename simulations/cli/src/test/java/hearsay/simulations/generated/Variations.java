@@ -99,8 +99,7 @@ final class Variations {
         int seconds = random.nextInt(7, 10);
         if (draft.mayEndEarly() || draft.has("(at|until) = (9|1\\d)s|mean =")) return;
         Answer answer = cli.ask(draft.with("lasts = " + seconds + "s"), cli.ladder("outage"));
-        OutageRecount.checkFailures(
-                answer, run, run.requests(), run.start() + seconds - 0.5, findings);
+        OutageRecount.checkFailures(answer, run, run.requests(), seconds - 0.5, findings);
     }
 
     private void plantOutage() {

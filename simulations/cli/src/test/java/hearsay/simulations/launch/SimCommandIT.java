@@ -172,8 +172,9 @@ class SimCommandIT {
             delimiter = '|',
             textBlock =
                     """
-                    27,5 | crash = 7003         | --at: '27,5' is not a time; expected seconds, as in the event log: 27.5
-                    500  | crash = 7003         | --at: 500 s is not within the scenario; with seed 1 it runs from
+                    27,5 | crash = 7003         | --at: '27,5' is not a time; expected seconds since the scenario's start
+                    500  | crash = 7003         | --at: 500 s is not within the scenario; expected a time from 0 s
+                    -2s  | crash = 7003         | --at: -2 s is not within the scenario
                     27.5 | ''                   | --fault: no fault was given; expected for instance pause = 7003, for = 5s
                     27.5 | crash                | --fault: expected crash = 7003, or crash = master of slot 0
                     27.5 | pause 7003 for 5s    | --fault: expected pause = 7003, for = 5s
@@ -291,7 +292,7 @@ class SimCommandIT {
             strings = {
                 "partition-minority --set rate=20",
                 "managed-dns",
-                "kill-master --set rate=20 --at 27.5 --fault crash=7003",
+                "kill-master --set rate=20 --at 19.5 --fault crash=7003",
                 "partition-minority --set rate=20 --seeds 2",
                 "museum/paused-clients"
             })

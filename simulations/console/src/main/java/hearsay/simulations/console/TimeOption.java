@@ -35,7 +35,7 @@ public final class TimeOption {
                 return parseWithDefaultUnit(text, "s");
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException(
-                        "'%s' is not a time; expected seconds, as in the event log: 27.5, or 27500ms"
+                        "'%s' is not a time; expected seconds since the scenario's start, such as 12.5 or 12500ms"
                                 .formatted(text),
                         e);
             }

@@ -37,7 +37,7 @@ public final class FaultScheduler {
 
     /// One injection of a scheduled fault.
     ///
-    /// @param nanos the time in the event log
+    /// @param nanos the testbed's timer
     /// @param elapsed the time since the start of the scenario
     public record Attempt(
             ScheduledFault scheduled, Injection injection, long nanos, Duration elapsed) {}
@@ -230,7 +230,7 @@ public final class FaultScheduler {
                 .anyMatch(each -> each.fault() instanceof Fault.Reshard && !hasEnded(each));
     }
 
-    /// Returns the time in the event log at which the scenario began.
+    /// Returns the reading of the testbed's timer at which the scenario began.
     public long startNanos() {
         return originNanos;
     }

@@ -46,10 +46,10 @@ public interface ScenarioTestbed extends Testbed {
         void setMigrationsHeld(MigrationState state, boolean isHeld);
     }
 
-    /// Returns the time of the event log.
+    /// Returns the runtime's timer, which also stamps the entries of the event log.
     long nanos();
 
-    /// Runs a task at a time of the event log.
+    /// Runs a task at a reading of [#nanos].
     void at(long nanos, Runnable task);
 
     /// Listens to the entries of one type, and returns the action that ends the subscription.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventLogFormatter;
 import hearsay.simulations.eventlog.NodeNames;
+import hearsay.simulations.eventlog.ScenarioClock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -152,6 +153,6 @@ class LogReaderTest {
     }
 
     private static String formatEvents(LogReader reader) {
-        return new EventLogFormatter(new NodeNames()).of(reader.entries());
+        return new EventLogFormatter(new NodeNames(), ScenarioClock.ZERO).of(reader.entries());
     }
 }

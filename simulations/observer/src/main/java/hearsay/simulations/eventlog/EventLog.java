@@ -29,8 +29,9 @@ public final class EventLog {
     private final EventLogDigest digest = new EventLogDigest();
     private final SortedMap<String, StringBuilder> serverLogs = new TreeMap<>();
     private int hashedCount;
+    private ScenarioClock clock = ScenarioClock.ZERO;
 
-    /// @param nanos the world's clock, in nanoseconds since its start
+    /// @param nanos the runtime's timer
     /// @param minLevel the minimum level to keep
     public EventLog(LongSupplier nanos, Log.Level minLevel) {
         this.nanos = nanos;
@@ -55,6 +56,16 @@ public final class EventLog {
     /// Returns the timestamp that a new entry would get.
     public long now() {
         return nanos.getAsLong();
+    }
+
+    /// Makes the current moment time 0 of all output.
+    public void markScenarioStart() {
+        clock = new ScenarioClock(now());
+    }
+
+    /// Returns the clock for the times of this log, and of all other records of its run.
+    public ScenarioClock clock() {
+        return clock;
     }
 
     /// Logs an event at the current time, if its level is enabled.

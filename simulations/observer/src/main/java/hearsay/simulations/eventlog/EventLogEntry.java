@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /// An entry in a world's event log.
 ///
-/// @param nanos time since the world started
+/// @param nanos the runtime's timer, which [EventLog#clock] converts for output
 /// @param source a node name such as `7000`, a client name such as `client-3`, or [#WORLD]
 /// @param level the importance; routine node messages are below `NOTICE`
 /// @param content the event, which is formatted on demand

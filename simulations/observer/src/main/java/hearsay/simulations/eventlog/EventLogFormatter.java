@@ -14,18 +14,24 @@ import java.util.function.Predicate;
 ///     4.190  7002      fails            declares 7000 failed: 2 of 3 masters agree
 /// ```
 ///
-/// The columns are: seconds since the world started, to the millisecond; the node; the event type;
-/// the description, with node names instead of IDs. A value that is too long for its column shifts
-/// the rest of the line.
+/// The columns are: seconds since the scenario's start; the node; the event type; the description,
+/// with node names instead of IDs. A value that is too long for its column shifts the rest of the
+/// line.
 public final class EventLogFormatter {
 
-    private static final String LINE_FORMAT = "%9.3f  %-8s  %-15s  %s";
+    private static final String LINE_FORMAT = "%9s  %-8s  %-15s  %s";
     private static final String MARKER_INDENT = " ".repeat(9) + "  ";
 
     private final NodeNames names;
+    private final ScenarioClock clock;
 
-    public EventLogFormatter(NodeNames names) {
+    public EventLogFormatter(EventLog log) {
+        this(log.names(), log.clock());
+    }
+
+    public EventLogFormatter(NodeNames names, ScenarioClock clock) {
         this.names = names;
+        this.clock = clock;
     }
 
     /// Formats one entry, without a line terminator.
@@ -33,7 +39,7 @@ public final class EventLogFormatter {
         return String.format(
                         Locale.ROOT,
                         LINE_FORMAT,
-                        entry.nanos() / 1_000_000 / 1000.0,
+                        clock.format(entry.nanos()),
                         entry.source(),
                         entry.isServerCrash() ? WorldEvent.CRASHED : entry.type(),
                         names.replaceIds(entry.text()).replace('\n', ' '))
@@ -72,9 +78,9 @@ public final class EventLogFormatter {
                                 .append(
                                         String.format(
                                                 Locale.ROOT,
-                                                "… %s, until %.3f",
+                                                "… %s, until %s",
                                                 times == 1 ? "once more" : times + " times more",
-                                                untilNanos / 1_000_000 / 1000.0));
+                                                clock.format(untilNanos)));
                 case Excerpt.Omitted(int count) ->
                         text.append(MARKER_INDENT)
                                 .append("… ")

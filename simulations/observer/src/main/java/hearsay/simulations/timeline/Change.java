@@ -2,7 +2,7 @@ package hearsay.simulations.timeline;
 
 /// A subject enters a state.
 ///
-/// @param nanos the time in the event log
+/// @param nanos the runtime's timer
 /// @param untilNanos when the state ended, or [#OPEN]
 /// @param subject a node, a number of clients, or "" for the whole world
 /// @param peer the master of a replica, or the node of an opinion; otherwise ""

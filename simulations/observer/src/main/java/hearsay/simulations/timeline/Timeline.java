@@ -9,7 +9,7 @@ import java.util.List;
 /// The changes of state in a run, in the order of time. Those before its start give the initial
 /// states.
 ///
-/// @param startNanos time 0 of the scenario, on the clock of the event log
+/// @param startNanos the runtime's timer at the scenario's start
 /// @param endNanos the end of the observation
 public record Timeline(List<Change> changes, long startNanos, long endNanos) {
 

@@ -13,16 +13,15 @@ import java.util.stream.Stream;
 /// The lines of a timeline, of which some may have been left out.
 ///
 /// @param omittedCount the number of changes in the lines that were left out
-/// @param startNanos time 0 on the clock of the event log
-public record TimelineText(List<Line> lines, int omittedCount, long startNanos) {
-    public static final TimelineText NONE = new TimelineText(List.of(), 0, 0);
+public record TimelineText(List<Line> lines, int omittedCount) {
+    public static final TimelineText NONE = new TimelineText(List.of(), 0);
 
     private static final String REPLY_INDENT = " ".repeat(12);
     private static final int MAX_REPLY_LINES = 3;
     private static final int MAX_LINE_LENGTH = 170;
 
     public static TimelineText of(Timeline timeline) {
-        return new TimelineText(timeline.lines(), 0, timeline.startNanos());
+        return new TimelineText(timeline.lines(), 0);
     }
 
     /// Keeps the lines that matter most, and of those the ones nearest to the start and the end.
@@ -43,8 +42,7 @@ public record TimelineText(List<Line> lines, int omittedCount, long startNanos) 
         }
         return new TimelineText(
                 lines.stream().flatMap(line -> Stream.ofNullable(kept.get(line))).toList(),
-                omitted,
-                startNanos);
+                omitted);
     }
 
     private List<Line> byPriority() {
@@ -88,23 +86,17 @@ public record TimelineText(List<Line> lines, int omittedCount, long startNanos) 
         return lines.isEmpty() && omittedCount == 0;
     }
 
-    /// Returns the text. Its last line says how to find the times in the event log.
     public List<String> format() {
         if (isEmpty()) return List.of();
         List<String> text = new ArrayList<>();
         lines.forEach(line -> text.addAll(format(line)));
-        String rest =
-                omittedCount == 0
-                        ? ""
-                        : "%s more %s. "
-                                .formatted(omittedCount, omittedCount == 1 ? "change" : "changes");
-        // The event log of real processes begins with the scenario.
-        if (startNanos > 0)
-            rest +=
-                    "For times in the event log, add "
-                            + Durations.formatSeconds(startNanos / 1e9, 1)
-                            + ".";
-        if (!rest.isEmpty()) text.add(" ".repeat(10) + "(" + rest.strip() + ")");
+        if (omittedCount > 0)
+            text.add(
+                    " ".repeat(10)
+                            + "(%s more %s.)"
+                                    .formatted(
+                                            omittedCount,
+                                            omittedCount == 1 ? "change" : "changes"));
         return text;
     }
 

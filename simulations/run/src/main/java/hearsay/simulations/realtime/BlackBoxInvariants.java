@@ -5,6 +5,7 @@ import hearsay.simulations.check.History;
 import hearsay.simulations.check.InvariantContext;
 import hearsay.simulations.check.RunMonitor;
 import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.network.Tap;
 import hearsay.simulations.process.ClusterOverview;
 import hearsay.simulations.process.ClusterStatus;
@@ -55,6 +56,7 @@ final class BlackBoxInvariants {
         var context =
                 new InvariantContext(
                         () -> replayNanos,
+                        ScenarioClock.ZERO,
                         views,
                         timeoutNanos,
                         validityFactor == 0

@@ -15,6 +15,7 @@ import hearsay.simulations.doubt.Settlement;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.eventlog.SentinelMilestoneEvent;
 import hearsay.simulations.launch.LaunchDefaults;
 import hearsay.simulations.memory.MemoryReport;
@@ -219,7 +220,7 @@ public final class RealScenarioRun {
                     new RunResult(
                             scenario,
                             seed,
-                            steps.addTo(findings).verdicts().stream()
+                            steps.addTo(findings, eventLog.clock()).verdicts().stream()
                                     .map(verdict ->
                                             wasReadBack ? verdict : withoutReadBack(verdict))
                                     .toList(),
@@ -313,7 +314,9 @@ public final class RealScenarioRun {
 
     private ReplicaComparison compareReplicas(ScenarioProcesses testbed)
             throws InterruptedException {
-        var comparison = ReplicaComparison.begin(testbed, scenario.requiresEqualReplicas());
+        var comparison =
+                ReplicaComparison.begin(
+                        testbed, ScenarioClock.ZERO, scenario.requiresEqualReplicas());
         while (!comparison.isOver()) testbed.runUntil(elapsedNanos() + STEP_NANOS);
         return comparison;
     }

@@ -3,6 +3,7 @@ package hearsay.simulations.run;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventLogFormatter;
 import hearsay.simulations.eventlog.NodeNames;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.eventlog.WorldEvent;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,7 @@ final class ElectionComparison {
                 index < leftElections.elections().size()
                         ? leftElections.elections().get(index).nanos()
                         : Long.MAX_VALUE;
-        var transcript = new EventLogFormatter(new NodeNames());
+        var transcript = new EventLogFormatter(new NodeNames(), ScenarioClock.ZERO);
         for (EventLogEntry entry : entries) {
             boolean isFault = WorldEvent.isInjected(entry.type()) && !entry.is(WorldEvent.START);
             if (isFault && entry.nanos() < untilNanos)

@@ -10,6 +10,7 @@ import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventLogFormatter;
 import hearsay.simulations.eventlog.Excerpt;
 import hearsay.simulations.eventlog.NodeNames;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.launch.LaunchProgress;
 import hearsay.simulations.process.ParallelTasks;
@@ -22,7 +23,6 @@ import hearsay.simulations.realtime.ScenarioLauncher;
 import hearsay.simulations.realtime.ScenarioProgressBar;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.text.Durations;
 import hearsay.simulations.world.WorldPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -193,7 +193,7 @@ public final class ScenarioExperiment {
     }
 
     private void printFault(EventLogEntry entry) {
-        out.println(new EventLogFormatter(new NodeNames()).formatLine(entry));
+        out.println(new EventLogFormatter(new NodeNames(), ScenarioClock.ZERO).formatLine(entry));
         out.flush();
     }
 
@@ -210,10 +210,10 @@ public final class ScenarioExperiment {
                             long nanos,
                             String source) -> {
                 out.println(
-                        "VIOLATED %s, at %s, %s\n         %s\n         %s"
+                        "VIOLATED %s, at %s s, %s\n         %s\n         %s"
                                 .formatted(
                                         invariant.name(),
-                                        Durations.formatSeconds(nanos / 1e9, 3),
+                                        ScenarioClock.ZERO.format(nanos),
                                         source,
                                         invariant.description(),
                                         eventLog.names().replaceIds(text)));
@@ -223,7 +223,7 @@ public final class ScenarioExperiment {
                                 nanos,
                                 EXCERPT_LINES_BEFORE,
                                 EXCERPT_LINES_AFTER);
-                out.print(new EventLogFormatter(eventLog.names()).of(excerpt));
+                out.print(new EventLogFormatter(eventLog).of(excerpt));
             }
         }
     }

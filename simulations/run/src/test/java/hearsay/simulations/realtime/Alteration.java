@@ -113,6 +113,7 @@ final class Alteration {
 
     InvariantContext applyTo(InvariantContext context) {
         return new InvariantContext(
+                context.timer(),
                 context.clock(),
                 context.nodes().stream().map(this::applyTo).toList(),
                 context.nodeTimeoutNanos(),

@@ -51,7 +51,7 @@ public final class PastConsole implements CommandConsole.Sender {
         this.session = session;
     }
 
-    /// @param moment a time of the event log
+    /// @param moment a time since the scenario's start
     /// @param node the port of the node to ask first; empty for the first that is running
     /// @throws IllegalArgumentException if the moment, the command or the node is unusable
     public static Result ask(

@@ -20,7 +20,7 @@ import java.util.List;
 /// it. This is verified: up to the branch point, all node events, client replies and network
 /// deliveries must have the same hash.
 ///
-/// @param at the branch point in event log time, which both results share
+/// @param at the branch point since the scenario's start
 /// @param hashBefore hash of everything before the branch point, equal in both runs
 public record Branch(RunResult original, RunResult changed, Duration at, long hashBefore) {
 
@@ -73,34 +73,27 @@ public record Branch(RunResult original, RunResult changed, Duration at, long ha
         return new Branch(original, changed.result(), at, hashBefore);
     }
 
-    /// Builds the branch's scenario without running it. It has the extra faults, converted to
-    /// scenario time, and the seed.
+    /// Builds the branch's scenario without running it. It has the extra faults and the seed.
     ///
     /// @throws InvalidScenarioException as for [#of]
     public static Scenario scenario(
             Scenario scenario, long seed, Duration at, List<String> faults) {
-        Duration scenarioStart = ScenarioRun.begin(scenario, seed);
-        Duration offset = at.minus(scenarioStart);
-        if (offset.isNegative() || offset.compareTo(scenario.duration()) >= 0)
+        if (at.isNegative() || at.compareTo(scenario.duration()) >= 0)
             throw new InvalidScenarioException(
                     List.of(
                             new InvalidScenarioException.Problem(
                                     "--at",
                                     0,
-                                    "%s is not within the scenario; with seed %s it runs from %s to %s of the event log"
+                                    "%s is not within the scenario; expected a time from 0 s to before its end at %s"
                                             .formatted(
                                                     Durations.formatExactSeconds(at),
-                                                    seed,
-                                                    Durations.formatExactSeconds(scenarioStart),
                                                     Durations.formatExactSeconds(
-                                                            scenarioStart.plus(
-                                                                    scenario.duration()))))));
+                                                            scenario.duration())))));
         List<InvalidScenarioException.Problem> errors = new ArrayList<>();
         List<ScheduledFault> extraFaults = new ArrayList<>();
         for (String fault : faults) {
             try {
-                extraFaults.add(
-                        ScenarioFile.parseFault(fault, FAULT_SOURCE_NAME, scenario, offset));
+                extraFaults.add(ScenarioFile.parseFault(fault, FAULT_SOURCE_NAME, scenario, at));
             } catch (InvalidScenarioException e) {
                 errors.addAll(e.problems());
             }

@@ -34,7 +34,8 @@ public final class VirtualRun {
                 ClientFaultSyntax.parseFilter(Map.of("command", command, "key", key)));
     }
 
-    /// Returns the matching commands in order of arrival. Their times are those of the event log.
+    /// Returns the matching commands in order of arrival. Their times are milliseconds since the
+    /// scenario's start.
     ///
     /// @param filter any of `command`, `key`, `client`, `library`, `user` and `address`
     /// @throws IllegalStateException if the log is full

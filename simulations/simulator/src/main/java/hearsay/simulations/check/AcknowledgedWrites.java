@@ -293,13 +293,13 @@ final class AcknowledgedWrites extends InvariantCheck {
         return failure == null ? Incidents.FAILOVER : failure.type();
     }
 
-    private static String describeUnexplainedLoss(Operation write, Optional<String> objection) {
+    private String describeUnexplainedLoss(Operation write, Optional<String> objection) {
         return String.format(
                 Locale.ROOT,
-                "%s by %s at %.6f s was lost, although %s",
+                "%s by %s at %s s was lost, although %s",
                 write,
                 write.node(),
-                write.completedNanos() / 1e9,
+                clock().formatMicros(write.completedNanos()),
                 objection.orElse("that master neither failed nor was replaced afterwards"));
     }
 }

@@ -64,10 +64,10 @@ final class AofDurability extends InvariantCheck {
                     lostWrite.node(),
                     String.format(
                             Locale.ROOT,
-                            "%s was acknowledged by %s at %.6f s, %.3f s before its crash, and was lost",
+                            "%s was acknowledged by %s at %s s, %.3f s before its crash, and was lost",
                             lostWrite,
                             lostWrite.node(),
-                            lostWrite.completedNanos() / 1e9,
+                            clock().formatMicros(lostWrite.completedNanos()),
                             ageNanos.getAsLong() / 1e9));
         }
     }

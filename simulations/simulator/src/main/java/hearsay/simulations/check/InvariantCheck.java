@@ -2,6 +2,7 @@ package hearsay.simulations.check;
 
 import hearsay.gossip.bus.BusMessage;
 import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.ScenarioClock;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ abstract class InvariantCheck {
     private int violationCount;
     private long evidence;
     private boolean isHiddenByEviction;
+    private ScenarioClock clock = ScenarioClock.ZERO;
 
     InvariantCheck(Invariant invariant, EventKind... subscriptions) {
         this.invariant = invariant;
@@ -26,6 +28,15 @@ abstract class InvariantCheck {
 
     Invariant invariant() {
         return invariant;
+    }
+
+    final void setClock(ScenarioClock scenarioClock) {
+        clock = scenarioClock;
+    }
+
+    /// Returns the clock for the times in the text of a violation.
+    final ScenarioClock clock() {
+        return clock;
     }
 
     /// The kinds of events that a check subscribes to. It receives no others.
@@ -87,7 +98,8 @@ abstract class InvariantCheck {
     final void reportViolation(long nanos, String subject, String text) {
         violationCount++;
         if (firstViolation == null)
-            firstViolation = new InvariantResult.Violated(invariant, text, nanos, subject);
+            firstViolation =
+                    new InvariantResult.Violated(invariant, text, clock.nanos(nanos), subject);
     }
 
     /// Reports something that may be a violation or the effect of an eviction. The invariant then

@@ -1,5 +1,6 @@
 package hearsay.simulations.check;
 
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.status.Durability;
 import hearsay.simulations.status.InspectedNode;
@@ -17,7 +18,8 @@ import java.util.regex.Pattern;
 
 /// The view of a world that invariants are checked against.
 ///
-/// @param clock virtual time in nanoseconds
+/// @param timer the runtime's timer, in nanoseconds
+/// @param clock converts its readings for violations
 /// @param nodes ordered by port
 /// @param nodeTimeoutNanos the node timeout, T
 /// @param maxDataAgeNanos how long beyond T a replica may have been without contact to its master
@@ -27,7 +29,8 @@ import java.util.regex.Pattern;
 /// @param disagreement describes the current disagreement between Sentinels and nodes; "" if there
 ///   is none
 public record InvariantContext(
-        LongSupplier clock,
+        LongSupplier timer,
+        ScenarioClock clock,
         List<? extends InspectedNode> nodes,
         long nodeTimeoutNanos,
         long maxDataAgeNanos,
@@ -41,15 +44,16 @@ public record InvariantContext(
         nodes = List.copyOf(nodes);
     }
 
-    /// Creates a view of a world without Sentinels.
+    /// Creates a view of a world without Sentinels and without a boot.
     public InvariantContext(
-            LongSupplier clock,
+            LongSupplier timer,
             List<? extends InspectedNode> nodes,
             long nodeTimeoutNanos,
             long maxDataAgeNanos,
             long convergenceTimeoutNanos) {
         this(
-                clock,
+                timer,
+                ScenarioClock.ZERO,
                 nodes,
                 nodeTimeoutNanos,
                 maxDataAgeNanos,
@@ -80,6 +84,7 @@ public record InvariantContext(
                                 .getMax());
         return new InvariantContext(
                 world::nanos,
+                world.eventLog().clock(),
                 world.hosts().stream().map(host -> viewOf(host, plan)).toList(),
                 timeout,
                 validityFactor == 0
@@ -126,6 +131,6 @@ public record InvariantContext(
     }
 
     long nanos() {
-        return clock.getAsLong();
+        return timer.getAsLong();
     }
 }

@@ -60,6 +60,7 @@ public final class InvariantMonitor implements RunMonitor {
                                                     /* inEveryRun= */ true)),
                             () -> checks.add(Invariants.createCheck(invariant.name(), context)));
         }
+        for (var check : checks) check.setClock(context.clock());
         busChecks = subscribersOf(EventKind.BUS);
         eventLogChecks = subscribersOf(EventKind.EVENT_LOG);
         operationChecks = subscribersOf(EventKind.OPERATIONS);

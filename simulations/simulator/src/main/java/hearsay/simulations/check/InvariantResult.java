@@ -25,7 +25,7 @@ public sealed interface InvariantResult {
     record Satisfied(Invariant invariant, long evidence) implements InvariantResult {}
 
     /// @param text describes the violation; may span several lines
-    /// @param nanos virtual time of the first violation
+    /// @param nanos the time of the first violation, since the scenario's start
     /// @param subject the affected node, client or key
     record Violated(Invariant invariant, String text, long nanos, String subject)
             implements InvariantResult {}

@@ -1,6 +1,7 @@
 package hearsay.simulations.check;
 
 import hearsay.simulations.column.Selection;
+import hearsay.simulations.eventlog.ScenarioClock;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -24,8 +25,13 @@ public final class LinearizabilityChecker {
     public static final long DEFAULT_BUDGET = 30_000_000;
 
     /// @param operation the operation that cannot be linearized under any order of its predecessors
-    /// @param timeline the surrounding operations, one per line
-    public record Violation(String key, Operation operation, String timeline) {}
+    /// @param context the surrounding operations, in the order of their invocations
+    public record Violation(String key, Operation operation, List<Operation> context) {
+        /// Draws the surrounding operations, one per line.
+        public String timeline(ScenarioClock clock) {
+            return TimelineRenderer.of(context, operation, clock);
+        }
+    }
 
     /// @param keyCount number of keys checked, including those with violations
     /// @param stepCount number of attempts to place an operation
@@ -150,6 +156,6 @@ public final class LinearizabilityChecker {
         context.add(stuck);
         var sorted =
                 context.stream().sorted(Comparator.comparingLong(Operation::invokedNanos)).toList();
-        return new Violation(key, stuck, TimelineRenderer.of(sorted, stuck));
+        return new Violation(key, stuck, sorted);
     }
 }

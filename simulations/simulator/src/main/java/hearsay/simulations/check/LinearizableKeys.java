@@ -41,7 +41,7 @@ final class LinearizableKeys extends InvariantCheck {
                     nanos,
                     violation.key(),
                     "%s cannot be linearized:\n%s"
-                            .formatted(violation.operation(), violation.timeline()));
+                            .formatted(violation.operation(), violation.timeline(clock())));
         }
         if (result.unknown() == null) examined(result.keyCount());
         if (isEnforced) unknown = result.unknown();

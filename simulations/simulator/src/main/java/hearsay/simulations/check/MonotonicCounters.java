@@ -121,12 +121,12 @@ final class MonotonicCounters extends InvariantCheck {
                 operation.key(),
                 String.format(
                         Locale.ROOT,
-                        "client %s got %s from %s at %.6f s, and %s at %.6f s",
+                        "client %s got %s from %s at %s s, and %s at %s s",
                         operation.client(),
                         value(previous),
                         operation.node(),
-                        previous.completedNanos() / 1e9,
+                        clock().formatMicros(previous.completedNanos()),
                         value(operation),
-                        operation.completedNanos() / 1e9));
+                        clock().formatMicros(operation.completedNanos())));
     }
 }

@@ -147,11 +147,11 @@ final class MonotonicEpochs extends InvariantCheck {
                 nodeId.toString(),
                 String.format(
                         Locale.ROOT,
-                        "%s %s %s, but at %.3f s it was %s",
+                        "%s %s %s, but at %s s it was %s",
                         nodeId,
                         description,
                         actual,
-                        mark.nanos / 1e9,
+                        clock().format(mark.nanos),
                         mark.value));
     }
 

@@ -51,11 +51,11 @@ final class OneVotePerEpoch extends InvariantCheck {
                 entry,
                 String.format(
                         Locale.ROOT,
-                        "%s votes for %s in epoch %s, in which it voted for %s at %.3f s",
+                        "%s votes for %s in epoch %s, in which it voted for %s at %s s",
                         entry.source(),
                         vote.candidate.id(),
                         epoch,
                         previousVote.candidate.id(),
-                        previousVote.nanos / 1e9));
+                        clock().format(previousVote.nanos)));
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 
 /// The servers' side of a history: the commands that clients sent, and what became of them.
 ///
-/// @param log has times in milliseconds since the world began
+/// @param log has times in milliseconds since the scenario's start
 /// @param runsOnce the commands that [RunsOnce] checks
 /// @param clientsResend whether a workload sends a command again that may have been executed
 public record RecordedCommands(

@@ -122,7 +122,7 @@ final class RunsOnce extends InvariantCheck {
         for (var repetition : repetitions) {
             var last = repetition.executions.getLast();
             reportViolation(
-                    last.timeMillis() * NANOS_PER_MILLI,
+                    clock().toTimer(last.timeMillis() * NANOS_PER_MILLI),
                     Integer.toString(last.node()),
                     describe(repetition));
         }
@@ -135,14 +135,14 @@ final class RunsOnce extends InvariantCheck {
 
     /// Returns when the `counters` workload issued this command, in ascending order. A retry does
     /// not count, because the application asked for one execution.
-    private static long[] issueTimes(
+    private long[] issueTimes(
             LoggedCommand command, History history, Predicate<Operation> isCounted) {
         if (!command.command().equals("incr") || command.keys().isEmpty()) return new long[0];
         return Arrays.stream(history.positionsOf(command.keys().getFirst()))
                 .mapToObj(history::get)
                 .filter(operation -> operation.call() == ClientCall.INCR)
                 .filter(isCounted)
-                .mapToLong(operation -> operation.invokedNanos() / NANOS_PER_MILLI)
+                .mapToLong(operation -> clock().millis(operation.invokedNanos()))
                 .sorted()
                 .toArray();
     }

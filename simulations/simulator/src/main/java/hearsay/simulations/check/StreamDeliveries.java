@@ -104,13 +104,13 @@ final class StreamDeliveries extends InvariantCheck {
                 operation.key(),
                 String.format(
                         Locale.ROOT,
-                        "message %s of %s was delivered to client %s at %.6f s and again to client %s at %.6f s",
+                        "message %s of %s was delivered to client %s at %s s and again to client %s at %s s",
                         delivery.message,
                         operation.key(),
                         previous.client(),
-                        previous.completedNanos() / 1e9,
+                        clock().formatMicros(previous.completedNanos()),
                         operation.client(),
-                        operation.completedNanos() / 1e9));
+                        clock().formatMicros(operation.completedNanos())));
     }
 
     private static boolean mayBeLost(Operation delivery, Operation repeat, Incidents incidents) {

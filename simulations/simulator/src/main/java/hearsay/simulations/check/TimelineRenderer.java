@@ -1,5 +1,6 @@
 package hearsay.simulations.check;
 
+import hearsay.simulations.eventlog.ScenarioClock;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -20,7 +21,7 @@ final class TimelineRenderer {
     private TimelineRenderer() {}
 
     /// @param operations sorted by invocation time
-    static String of(List<Operation> operations, Operation highlighted) {
+    static String of(List<Operation> operations, Operation highlighted, ScenarioClock clock) {
         var timestamps =
                 operations.stream()
                         .flatMap(o -> List.of(o.invokedNanos(), o.completedNanos()).stream())
@@ -33,7 +34,12 @@ final class TimelineRenderer {
         int width = operations.stream().mapToInt(o -> label(o).length()).max().orElse(0);
         for (var operation : operations) {
             text.append(
-                            formatLine(operation, width, timestamps, operation.equals(highlighted))
+                            formatLine(
+                                            operation,
+                                            width,
+                                            timestamps,
+                                            operation.equals(highlighted),
+                                            clock)
                                     .stripTrailing())
                     .append('\n');
         }
@@ -41,12 +47,16 @@ final class TimelineRenderer {
     }
 
     private static String formatLine(
-            Operation operation, int width, long[] timestamps, boolean highlighted) {
+            Operation operation,
+            int width,
+            long[] timestamps,
+            boolean highlighted,
+            ScenarioClock clock) {
         var client = operation.client() == Operation.READ_BACK ? "end" : operation.client();
         return String.format(
                 Locale.ROOT,
-                "    %11.6f s  client %-3s %s  %s%s",
-                operation.invokedNanos() / 1e9,
+                "    %11s s  client %-3s %s  %s%s",
+                clock.formatMicros(operation.invokedNanos()),
                 client,
                 pad(label(operation), width),
                 drawBar(operation, timestamps),

@@ -62,7 +62,7 @@ final class WorkerGuarantees extends InvariantCheck {
         return "worker " + violation.involved().getLast().worker();
     }
 
-    private static String describe(Breach violation) {
+    private String describe(Breach violation) {
         var text = new StringBuilder(violation.what());
         if (violation.nanos() > 0)
             text.append(String.format(Locale.ROOT, " for %.3f s", violation.nanos() / 1e9));
@@ -73,7 +73,7 @@ final class WorkerGuarantees extends InvariantCheck {
             text.append("worker ").append(entry.worker()).append(' ').append(entry.what());
             text.append(' ').append(entry.of());
             if (entry.number() != 0) text.append(' ').append(entry.number());
-            text.append(String.format(Locale.ROOT, " since %.3f s", entry.fromNanos() / 1e9));
+            text.append(" since ").append(clock().format(entry.fromNanos())).append(" s");
         }
         return text.append(')').toString();
     }

@@ -5,6 +5,7 @@ import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.data.Dataset.Kind;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.testbed.ScenarioTestbed;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,7 @@ public final class ReplicaComparison {
     private record Position(boolean isMaster, String history, String offset) {}
 
     private final ScenarioTestbed testbed;
+    private final ScenarioClock clock;
     private final boolean needsAllInSync;
 
     /// The result of the latest attempt that says something about each replica.
@@ -52,15 +54,18 @@ public final class ReplicaComparison {
 
     private boolean isOver;
 
-    private ReplicaComparison(ScenarioTestbed testbed, boolean needsAllInSync) {
+    private ReplicaComparison(
+            ScenarioTestbed testbed, ScenarioClock clock, boolean needsAllInSync) {
         this.testbed = testbed;
+        this.clock = clock;
         this.needsAllInSync = needsAllInSync;
     }
 
     /// @param needsAllInSync whether a connected replica that stays out of sync leaves the
     ///   invariant undecided
-    public static ReplicaComparison begin(ScenarioTestbed testbed, boolean needsAllInSync) {
-        var comparison = new ReplicaComparison(testbed, needsAllInSync);
+    public static ReplicaComparison begin(
+            ScenarioTestbed testbed, ScenarioClock clock, boolean needsAllInSync) {
+        var comparison = new ReplicaComparison(testbed, clock, needsAllInSync);
         comparison.attempt(0);
         return comparison;
     }
@@ -209,7 +214,7 @@ public final class ReplicaComparison {
                                             ? new InvariantResult.Violated(
                                                     INVARIANT,
                                                     text,
-                                                    testbed.nanos(),
+                                                    clock.nanos(testbed.nanos()),
                                                     Integer.toString(replica))
                                             : new InvariantResult.Unknown(
                                                     INVARIANT,

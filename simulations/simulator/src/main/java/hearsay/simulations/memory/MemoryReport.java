@@ -1,6 +1,7 @@
 package hearsay.simulations.memory;
 
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.syntax.ScenarioSection;
 import java.util.Comparator;
 import java.util.List;
@@ -47,10 +48,10 @@ public record MemoryReport(
         return nodes.stream().sorted(order.reversed()).toList();
     }
 
-    public JsonObject toJson() {
+    public JsonObject toJson(ScenarioClock clock) {
         return new JsonObject()
                 .put("nodes", nodes.stream().map(MemoryReport::toJson).toList())
-                .put("kills", kills.stream().map(MemoryReport::toJson).toList());
+                .put("kills", kills.stream().map(kill -> toJson(kill, clock)).toList());
     }
 
     private static JsonObject toJson(MemoryTimeline node) {
@@ -59,10 +60,10 @@ public record MemoryReport(
         return json;
     }
 
-    private static JsonObject toJson(Kill kill) {
+    private static JsonObject toJson(Kill kill, ScenarioClock clock) {
         var json =
                 new JsonObject()
-                        .put("nanos", kill.nanos)
+                        .put("nanos", clock.nanos(kill.nanos))
                         .put("node", kill.node)
                         .put("victim", ScenarioSection.keyword(kill.victim))
                         .put("use", toJson(kill.use));

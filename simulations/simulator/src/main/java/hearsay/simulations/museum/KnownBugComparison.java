@@ -47,7 +47,8 @@ public record KnownBugComparison(KnownBug knownBug, RunResult before, RunResult 
         return knownBug.now().render(now);
     }
 
-    /// Returns the time at which the two event logs diverge.
+    /// Returns the time at which the two event logs diverge; negative if they do so during the
+    /// boot.
     public Duration divergedAt() {
         List<EventLogEntry> oldEntries = before.eventLog().entries();
         List<EventLogEntry> fixedEntries = now.eventLog().entries();
@@ -60,7 +61,7 @@ public record KnownBugComparison(KnownBug knownBug, RunResult before, RunResult 
                 Math.min(
                         nanosAt(oldEntries, commonPrefix, before),
                         nanosAt(fixedEntries, commonPrefix, now));
-        return Duration.ofNanos(nanos);
+        return Duration.ofNanos(before.clock().nanos(nanos));
     }
 
     private static boolean isSame(EventLogEntry a, EventLogEntry b) {

@@ -1,10 +1,11 @@
 package hearsay.simulations.page;
 
-import static hearsay.simulations.page.PageData.millis;
+import static hearsay.simulations.page.PageData.time;
 
 import hearsay.simulations.belief.Belief;
 import hearsay.simulations.belief.BeliefLog;
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.text.SlotText;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,14 +20,16 @@ final class BeliefRows {
     private static final int UNKNOWN_NODE = -1;
 
     private final NodeNumbers nodes;
+    private final ScenarioClock clock;
     private final Map<Belief, Integer> indexByBelief = new LinkedHashMap<>();
     private int statesWritten;
     private int beliefsWritten;
     private int lagsWritten;
     private int holdingsWritten;
 
-    BeliefRows(NodeNumbers nodes) {
+    BeliefRows(NodeNumbers nodes, ScenarioClock clock) {
         this.nodes = nodes;
+        this.clock = clock;
     }
 
     /// Returns the entries added to the log since the last call.
@@ -54,7 +57,7 @@ final class BeliefRows {
     private List<?> toRow(BeliefLog.NodeStateChange change) {
         var state = change.state();
         return List.of(
-                millis(change.nanos()),
+                time(clock, change.nanos()),
                 nodes.of(change.node()),
                 state.condition().name().toLowerCase(Locale.ROOT),
                 role(state.isMaster()),
@@ -67,7 +70,7 @@ final class BeliefRows {
     private List<?> toRow(BeliefLog.BeliefChange change) {
         Belief belief = change.belief();
         return List.of(
-                millis(change.nanos()),
+                time(clock, change.nanos()),
                 nodes.of(change.observer()),
                 nodes.of(change.subject()),
                 belief == null
@@ -76,7 +79,7 @@ final class BeliefRows {
     }
 
     private List<?> toRow(BeliefLog.LagChange change) {
-        return List.of(millis(change.nanos()), nodes.of(change.replica()), change.bytes());
+        return List.of(time(clock, change.nanos()), nodes.of(change.replica()), change.bytes());
     }
 
     private List<?> toRow(BeliefLog.HoldingsChange change) {
@@ -88,7 +91,7 @@ final class BeliefRows {
                                         nodes.lookup(open.peer()),
                                         open.isImport() ? 1 : 0));
         return List.of(
-                millis(change.nanos()),
+                time(clock, change.nanos()),
                 nodes.of(change.node()),
                 change.holdings().keyCount(),
                 openSlots.toList());

@@ -1,11 +1,13 @@
 package hearsay.simulations.page;
 
 import static hearsay.simulations.page.PageData.millis;
+import static hearsay.simulations.page.PageData.time;
 
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.OperationOutcome;
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.statistics.Sample;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -54,10 +56,10 @@ final class ClientRows {
         }
     }
 
-    JsonObject toJson() {
+    JsonObject toJson(ScenarioClock clock) {
         return new JsonObject()
                 .put("every", millis(buckets.intervalNanos()))
-                .put("from", millis(buckets.fromNanos()))
+                .put("from", time(clock, buckets.fromNanos()))
                 .put("done", succeeded)
                 .put("refused", refused)
                 .put("silent", unanswered)

@@ -1,10 +1,11 @@
 package hearsay.simulations.page;
 
-import static hearsay.simulations.page.PageData.millis;
+import static hearsay.simulations.page.PageData.time;
 
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.Excerpt;
 import hearsay.simulations.eventlog.NodeNames;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.testbed.Fact;
 import hearsay.simulations.trace.JsonLinesWriter;
@@ -15,10 +16,12 @@ import java.util.List;
 final class EventLogRows {
 
     private final NodeNumbers nodes;
+    private final ScenarioClock clock;
     private int entriesWritten;
 
-    EventLogRows(NodeNumbers nodes) {
+    EventLogRows(NodeNumbers nodes, ScenarioClock clock) {
         this.nodes = nodes;
+        this.clock = clock;
     }
 
     /// Returns the entries added since the last call.
@@ -28,7 +31,7 @@ final class EventLogRows {
             if (Excerpt.isNoise(entry) || entry.is(WorldEvent.FAILED_OPERATION)) continue;
             rows.add(
                     List.of(
-                            millis(entry.nanos()),
+                            time(clock, entry.nanos()),
                             nodes.lookup(entry.source()),
                             entry.is(Fact.Kind.INITIAL_ROLE) ? "initial-role" : entry.type(),
                             nodes.pods().replacePorts(entryText(entry, names)),

@@ -1,10 +1,11 @@
 package hearsay.simulations.page;
 
-import static hearsay.simulations.page.PageData.millis;
+import static hearsay.simulations.page.PageData.time;
 
 import hearsay.simulations.belief.BeliefLog;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.eventlog.EventLog;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.timeline.Timeline;
 import hearsay.simulations.traffic.RecordedMessage;
 import hearsay.simulations.traffic.Traffic;
@@ -26,9 +27,9 @@ public final class LiveData {
     /// @param isSentinel tests whether a node name belongs to a Sentinel
     public LiveData(Predicate<String> isSentinel) {
         nodes = new NodeNumbers(isSentinel);
-        beliefRows = new BeliefRows(nodes);
-        eventLogRows = new EventLogRows(nodes);
-        trafficRows = new TrafficRows(nodes);
+        beliefRows = new BeliefRows(nodes, ScenarioClock.ZERO);
+        eventLogRows = new EventLogRows(nodes, ScenarioClock.ZERO);
+        trafficRows = new TrafficRows(nodes, ScenarioClock.ZERO);
     }
 
     /// Returns everything not yet sent. Returns everything not yet sent.
@@ -52,11 +53,13 @@ public final class LiveData {
             update.put(
                     "periods",
                     PeriodRows.of(
-                            Timeline.of(eventLog.entries(), eventLog.names(), 0, nowNanos), nodes));
+                            Timeline.of(eventLog.entries(), eventLog.names(), 0, nowNanos),
+                            nodes,
+                            ScenarioClock.ZERO));
         }
         return update.put("events", eventLogRows.nextRows(eventLog.entries(), eventLog.names()))
                 .putAll(trafficRows.nextRows(notable, seen.routine()))
                 .put("nodes", nodes.takeNewNodes())
-                .put("end", millis(nowNanos));
+                .put("end", time(ScenarioClock.ZERO, nowNanos));
     }
 }

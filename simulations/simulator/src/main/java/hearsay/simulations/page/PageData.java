@@ -2,6 +2,7 @@ package hearsay.simulations.page;
 
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.ProgramVersion;
+import hearsay.simulations.eventlog.ScenarioClock;
 import java.math.BigDecimal;
 
 /// The data that a page displays.
@@ -45,7 +46,12 @@ public interface PageData {
                         System.getProperty("os.arch"));
     }
 
-    /// Converts a time to the unit of all page data: milliseconds with up to three decimals.
+    /// Converts a reading of the runtime's timer to a time on the page.
+    static Number time(ScenarioClock clock, long timerNanos) {
+        return millis(clock.micros(timerNanos) * 1000);
+    }
+
+    /// Converts to the unit of all page data: milliseconds with up to three decimals.
     static Number millis(long nanos) {
         long micros = nanos / 1000;
         return micros % 1000 == 0 ? Long.valueOf(micros / 1000) : BigDecimal.valueOf(micros, 3);

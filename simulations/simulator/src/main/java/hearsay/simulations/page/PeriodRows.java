@@ -1,7 +1,8 @@
 package hearsay.simulations.page;
 
-import static hearsay.simulations.page.PageData.millis;
+import static hearsay.simulations.page.PageData.time;
 
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.timeline.Change;
 import hearsay.simulations.timeline.State;
 import hearsay.simulations.timeline.Timeline;
@@ -27,16 +28,16 @@ final class PeriodRows {
 
     private PeriodRows() {}
 
-    static List<List<?>> of(Timeline timeline, NodeNumbers nodes) {
+    static List<List<?>> of(Timeline timeline, NodeNumbers nodes, ScenarioClock clock) {
         List<List<?>> rows = new ArrayList<>();
         for (Change change : timeline.changes())
             if (DRAWN.contains(change.state()) && change.untilNanos() > timeline.startNanos())
                 rows.add(
                         Arrays.asList(
-                                millis(change.nanos()),
+                                time(clock, change.nanos()),
                                 change.untilNanos() == Change.OPEN
                                         ? null
-                                        : millis(change.untilNanos()),
+                                        : time(clock, change.untilNanos()),
                                 nodes.lookup(change.subject()),
                                 change.state().keyword(),
                                 nodes.pods().replacePorts(change.describe())));

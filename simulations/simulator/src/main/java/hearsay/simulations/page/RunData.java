@@ -1,6 +1,7 @@
 package hearsay.simulations.page;
 
 import static hearsay.simulations.page.PageData.millis;
+import static hearsay.simulations.page.PageData.time;
 
 import hearsay.simulations.answer.Answer;
 import hearsay.simulations.answer.MetricExplanations;
@@ -17,6 +18,7 @@ import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Readings;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.eventlog.NodeNames;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.timeline.Timeline;
 import hearsay.simulations.traffic.Traffic;
@@ -26,9 +28,9 @@ import java.util.function.UnaryOperator;
 
 /// Page data for one run, as a single JSON object.
 ///
-/// Times are milliseconds since the world began, as in the event log, with up to three decimals.
-/// The page shows them relative to `origin`, the scenario's start. Rows are arrays in ascending
-/// time order. They refer to a node by its index in `nodes`, and to the world as -1.
+/// Times are milliseconds since the scenario's start, with up to three decimals. The boot begins at
+/// the negative time `boot`. Rows are arrays in ascending time order. They refer to a node by its
+/// index in `nodes`, and to the world as -1.
 ///
 /// | member    | content |
 /// |-----------|---------|
@@ -120,9 +122,9 @@ public final class RunData implements PageData {
         return json.put("answer", pods.replacePorts(answer.sentences()))
                 .put(AnswerData.MEMBER, AnswerData.of(answer, pods))
                 .put("result", verdict.toJson().put("counts", verdict.counts()))
-                .put("begin", millis(startNanos))
-                .put("origin", millis(result.shards().startNanos()))
-                .put("end", millis(result.nanos()))
+                .put("boot", time(result.clock(), 0))
+                .put("begin", time(result.clock(), startNanos))
+                .put("end", time(result.clock(), result.nanos()))
                 .putAll(historyJson(startNanos))
                 .put(
                         "figures",
@@ -143,17 +145,17 @@ public final class RunData implements PageData {
     private JsonObject historyJson(long startNanos) {
         NodeNames names = result.eventLog().names();
         var nodes = new NodeNumbers(LocationNames.of(result.scenario().world()), pods);
-        var events = new EventLogRows(nodes);
+        ScenarioClock clock = result.clock();
+        var events = new EventLogRows(nodes, clock);
+        var messages = new TrafficRows(nodes, clock);
         Traffic traffic = result.traffic().orInferredFrom(result.eventLog());
         Buckets buckets = Buckets.of(startNanos, result.nanos());
         JsonObject json =
-                new BeliefRows(nodes)
+                new BeliefRows(nodes, clock)
                         .nextRows(result.beliefs())
                         .put("events", events.nextRows(result.eventLog().entries(), names))
-                        .putAll(
-                                new TrafficRows(nodes)
-                                        .nextRows(traffic.notable(), traffic.routine()))
-                        .put("recording", TrafficRows.describe(traffic, buckets))
+                        .putAll(messages.nextRows(traffic.notable(), traffic.routine()))
+                        .put("recording", messages.describe(traffic, buckets))
                         .put(
                                 "periods",
                                 PeriodRows.of(
@@ -162,9 +164,10 @@ public final class RunData implements PageData {
                                                 names,
                                                 startNanos,
                                                 result.nanos()),
-                                        nodes))
+                                        nodes,
+                                        clock))
                         .put("nodes", nodes.takeNewNodes())
-                        .put("clients", new ClientRows(buckets, result.history()).toJson());
+                        .put("clients", new ClientRows(buckets, result.history()).toJson(clock));
         if (!result.scenario().workloads().isEmpty() || result.scenario().programs().isEmpty())
             json.put("shards", ShardRows.of(buckets, result));
         if (!result.scenario().programs().isEmpty()) json.putAll(new WorkerRows(result).toJson());
@@ -175,7 +178,7 @@ public final class RunData implements PageData {
         for (Operation write : LostWrites.of(result.history()))
             lost.add(
                     List.of(
-                            millis(write.completedNanos()),
+                            time(clock, write.completedNanos()),
                             nodes.lookup(write.node()),
                             write.toString()));
         return json.put("lost", lost);

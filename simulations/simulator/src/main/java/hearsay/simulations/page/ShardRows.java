@@ -1,6 +1,6 @@
 package hearsay.simulations.page;
 
-import static hearsay.simulations.page.PageData.millis;
+import static hearsay.simulations.page.PageData.time;
 
 import hearsay.gossip.model.Slot;
 import hearsay.gossip.model.SlotSet;
@@ -8,6 +8,7 @@ import hearsay.gossip.routing.HashSlot;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.Request;
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.shard.Downtime;
 import hearsay.simulations.shard.RangeHistory;
@@ -64,7 +65,7 @@ final class ShardRows {
             Shard shard = rows.bySlot[range.slots().next(0)];
             if (shard != null) shard.outages.addAll(range.downtime().atLeast(MIN_OUTAGE_NANOS));
         }
-        return rows.shards.values().stream().map(ShardRows::toJson).toList();
+        return rows.shards.values().stream().map(shard -> toJson(shard, run.clock())).toList();
     }
 
     private void add(SlotSet slots) {
@@ -97,11 +98,13 @@ final class ShardRows {
             shard.stuck[bucket]++;
     }
 
-    private static JsonObject toJson(Shard shard) {
+    private static JsonObject toJson(Shard shard, ScenarioClock clock) {
         var outages =
                 shard.outages.stream()
                         .map(outage ->
-                                List.of(millis(outage.fromNanos()), millis(outage.untilNanos())));
+                                List.of(
+                                        time(clock, outage.fromNanos()),
+                                        time(clock, outage.untilNanos())));
         return new JsonObject()
                 .put("name", shard.name)
                 .put("done", shard.succeeded)

@@ -1,6 +1,7 @@
 package hearsay.simulations.page;
 
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.fault.MessageType;
 import hearsay.simulations.protocol.Occurrence;
@@ -61,8 +62,8 @@ public final class StepsData {
                                 .distinct()
                                 .sorted()
                                 .toList())
-                .put("results", results(run.steps()))
-                .put("trace", trace.stream().map(StepsData::of).toList());
+                .put("results", results(run))
+                .put("trace", trace.stream().map(each -> of(each, run.clock())).toList());
     }
 
     /// Returns what was done to processes during the steps, so that a silent node has a lane too.
@@ -118,22 +119,22 @@ public final class StepsData {
         return run.steps().results().stream().mapToLong(StepReport.Result::nanos).max().orElse(0);
     }
 
-    public static List<JsonObject> results(StepReport report) {
-        return report.results().stream()
+    public static List<JsonObject> results(RunResult run) {
+        return run.steps().results().stream()
                 .map(result ->
                         new JsonObject()
                                 .put("line", result.step().line())
                                 .put("text", StepFormatter.summary(result.step()))
                                 .put("status", ScenarioSection.keyword(result.status()))
                                 .put("isAction", result.step().pattern().isEmpty())
-                                .put("t", PageData.millis(result.nanos()))
+                                .put("t", PageData.time(run.clock(), result.nanos()))
                                 .put("detail", result.detail()))
                 .toList();
     }
 
-    private static JsonObject of(Occurrence occurrence) {
+    private static JsonObject of(Occurrence occurrence, ScenarioClock clock) {
         return new JsonObject()
-                .put("t", PageData.millis(occurrence.nanos()))
+                .put("t", PageData.time(clock, occurrence.nanos()))
                 .put("name", occurrence.label())
                 .put("isFault", PROCESS_EVENTS.contains(occurrence.name()))
                 .put("from", occurrence.node())

@@ -1,8 +1,9 @@
 package hearsay.simulations.page;
 
-import static hearsay.simulations.page.PageData.millis;
+import static hearsay.simulations.page.PageData.time;
 
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.traffic.MessageContent;
 import hearsay.simulations.traffic.RecordedMessage;
 import hearsay.simulations.traffic.Traffic;
@@ -27,13 +28,15 @@ final class TrafficRows {
     private static final int CLIENT = -2;
 
     private final NodeNumbers nodes;
+    private final ScenarioClock clock;
     private final Map<String, Integer> lineNumbers = new LinkedHashMap<>();
     private final Map<MessageContent, Integer> contentNumbers = new LinkedHashMap<>();
     private int linesWritten;
     private int contentsWritten;
 
-    TrafficRows(NodeNumbers nodes) {
+    TrafficRows(NodeNumbers nodes, ScenarioClock clock) {
         this.nodes = nodes;
+        this.clock = clock;
     }
 
     JsonObject nextRows(List<RecordedMessage> notable, List<RecordedMessage> routine) {
@@ -56,7 +59,7 @@ final class TrafficRows {
     }
 
     /// Describes which messages of a whole run were recorded, and counts its redirects.
-    static JsonObject describe(Traffic traffic, Buckets buckets) {
+    JsonObject describe(Traffic traffic, Buckets buckets) {
         var redirects = new JsonObject();
         traffic.redirects()
                 .forEach((code, countsByTime) -> {
@@ -66,8 +69,8 @@ final class TrafficRows {
                 });
         return new JsonObject()
                 .put("isSeen", traffic.isSeen())
-                .put("routineFrom", millis(traffic.routineFromNanos()))
-                .put("routineUntil", millis(traffic.routineUntilNanos()))
+                .put("routineFrom", time(clock, traffic.routineFromNanos()))
+                .put("routineUntil", time(clock, traffic.routineUntilNanos()))
                 .put("omitted", traffic.omittedCount())
                 .put("redirects", redirects);
     }
@@ -75,9 +78,9 @@ final class TrafficRows {
     private List<?> toRow(RecordedMessage message) {
         return List.of(
                 numberOf(message.from()),
-                millis(message.sentNanos()),
+                time(clock, message.sentNanos()),
                 numberOf(message.to()),
-                millis(message.isLost() ? message.sentNanos() : message.arrivedNanos()),
+                time(clock, message.isLost() ? message.sentNanos() : message.arrivedNanos()),
                 message.content().text().split(":", 2)[0],
                 numberOf(message.content()),
                 message.isLost() ? 1 : 0);
@@ -91,11 +94,12 @@ final class TrafficRows {
                 routine.stream()
                         .sorted(Comparator.comparingLong(RecordedMessage::sentNanos))
                         .toList()) {
-            long sentMicros = message.sentNanos() / 1000;
+            long sentMicros = clock.micros(message.sentNanos());
             numbers[next++] = sentMicros - lastMicros;
             numbers[next++] = numberOf(message.from());
             numbers[next++] = numberOf(message.to());
-            numbers[next++] = message.isLost() ? -1 : message.arrivedNanos() / 1000 - sentMicros;
+            numbers[next++] =
+                    message.isLost() ? -1 : clock.micros(message.arrivedNanos()) - sentMicros;
             numbers[next++] = numberOf(message.content());
             lastMicros = sentMicros;
         }

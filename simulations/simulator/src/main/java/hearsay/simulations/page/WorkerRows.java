@@ -1,6 +1,6 @@
 package hearsay.simulations.page;
 
-import static hearsay.simulations.page.PageData.millis;
+import static hearsay.simulations.page.PageData.time;
 
 import hearsay.client.demonstration.Breach;
 import hearsay.client.demonstration.Entry;
@@ -41,7 +41,7 @@ final class WorkerRows {
                         .flatMap(promise -> promise.breaches(entries).stream());
         return new JsonObject()
                 .put("workers", lanes)
-                .put("breaches", violations.map(WorkerRows::toRow).toList());
+                .put("breaches", violations.map(this::toRow).toList());
     }
 
     private JsonObject workerLane(int worker) {
@@ -99,14 +99,17 @@ final class WorkerRows {
     }
 
     private List<?> span(long from, long until, String text) {
-        return List.of(millis(from), millis(Math.min(until, result.nanos())), text);
+        return List.of(
+                time(result.clock(), from),
+                time(result.clock(), Math.min(until, result.nanos())),
+                text);
     }
 
-    private static List<?> toRow(Breach violation) {
+    private List<?> toRow(Breach violation) {
         var workers = violation.involved().stream().map(Entry::worker).toList();
         return List.of(
-                millis(violation.fromNanos()),
-                millis(violation.untilNanos()),
+                time(result.clock(), violation.fromNanos()),
+                time(result.clock(), violation.untilNanos()),
                 violation.what(),
                 workers);
     }

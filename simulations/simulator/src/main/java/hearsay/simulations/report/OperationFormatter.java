@@ -2,6 +2,7 @@ package hearsay.simulations.report;
 
 import hearsay.node.fault.LoggedCommand;
 import hearsay.simulations.check.Operation;
+import hearsay.simulations.eventlog.ScenarioClock;
 import java.util.Locale;
 
 /// Formats an operation as one line: invocation and completion time, client, operation, and the
@@ -10,15 +11,15 @@ final class OperationFormatter {
 
     private OperationFormatter() {}
 
-    static String of(Operation operation) {
+    static String of(Operation operation, ScenarioClock clock) {
         String completed =
                 operation.completedNanos() == Operation.NEVER
                         ? "never"
-                        : formatSeconds(operation.completedNanos());
+                        : clock.formatMicros(operation.completedNanos());
         return String.format(
                         Locale.ROOT,
                         "%12s %12s  %-6s %s %s",
-                        formatSeconds(operation.invokedNanos()),
+                        clock.formatMicros(operation.invokedNanos()),
                         completed,
                         operation.client() == Operation.READ_BACK
                                 ? "after"
@@ -42,9 +43,5 @@ final class OperationFormatter {
                         String.join(" ", command.args()),
                         command.reply())
                 .replaceAll("\\R", " ");
-    }
-
-    private static String formatSeconds(long nanos) {
-        return String.format(Locale.ROOT, "%.6f", nanos / 1000 / 1e6);
     }
 }

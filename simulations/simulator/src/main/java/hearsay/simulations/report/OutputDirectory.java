@@ -8,6 +8,7 @@ import hearsay.simulations.check.Operation;
 import hearsay.simulations.console.FileException;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.OwnedFiles;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.rerun.SecondRuns;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.RunResult;
@@ -159,8 +160,8 @@ public final class OutputDirectory {
                 result.traffic(),
                 failureTimes(result.history()),
                 result.nanos());
-        writeHistory(result.history());
-        RequestsCsv.write(result.service(), directory);
+        writeHistory(result.history(), result.clock());
+        RequestsCsv.write(result.service(), result.clock(), directory);
         var commands = result.history().commands();
         if (commands.isPresent()) writeCommands(commands.get().log());
         json.writeTo(directory.resolve(METRICS_FILE));
@@ -253,10 +254,10 @@ public final class OutputDirectory {
                 .toArray();
     }
 
-    private void writeHistory(History history) throws IOException {
+    private void writeHistory(History history, ScenarioClock clock) throws IOException {
         try (Writer out = Files.newBufferedWriter(directory.resolve("history.txt"))) {
             for (int i = 0; i < history.size(); i++)
-                out.append(OperationFormatter.of(history.get(i))).append('\n');
+                out.append(OperationFormatter.of(history.get(i), clock)).append('\n');
         }
     }
 

@@ -1,6 +1,7 @@
 package hearsay.simulations.report;
 
 import hearsay.simulations.check.Request;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.shard.ServiceHistory;
 import java.io.IOException;
 import java.io.Writer;
@@ -15,25 +16,27 @@ final class RequestsCsv {
 
     private RequestsCsv() {}
 
-    static void write(ServiceHistory service, Path directory) throws IOException {
+    static void write(ServiceHistory service, ScenarioClock clock, Path directory)
+            throws IOException {
         try (Writer out = Files.newBufferedWriter(directory.resolve(FILE))) {
             out.append("client,key,kind,count,due,sent,end,deadline,error,fate\n");
             for (int i = 0; i < service.requests().size(); i++)
-                out.append(format(service.requests().get(i), service.fateOf(i))).append('\n');
+                out.append(format(service.requests().get(i), service.fateOf(i), clock))
+                        .append('\n');
         }
     }
 
-    private static String format(Request request, ServiceHistory.Fate fate) {
+    private static String format(Request request, ServiceHistory.Fate fate, ScenarioClock clock) {
         return String.join(
                 ",",
                 Integer.toString(request.operation().client()),
                 request.operation().key(),
                 request.writes() ? "write" : "read",
                 Long.toString(request.count()),
-                Long.toString(request.dueNanos()),
-                request.wasSent() ? Long.toString(request.sentNanos()) : "",
-                request.wasSent() ? Long.toString(request.endNanos()) : "",
-                Long.toString(request.deadlineNanos()),
+                Long.toString(clock.nanos(request.dueNanos())),
+                request.wasSent() ? Long.toString(clock.nanos(request.sentNanos())) : "",
+                request.wasSent() ? Long.toString(clock.nanos(request.endNanos())) : "",
+                Long.toString(clock.nanos(request.deadlineNanos())),
                 request.error(),
                 fate.name().toLowerCase(Locale.ROOT));
     }

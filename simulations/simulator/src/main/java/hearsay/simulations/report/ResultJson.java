@@ -8,6 +8,7 @@ import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Readings;
 import hearsay.simulations.check.Unit;
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.page.StepsData;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.runner.VariantResults;
@@ -39,9 +40,10 @@ public final class ResultJson {
     private ResultJson() {}
 
     public static JsonObject of(RunResult result) {
+        ScenarioClock clock = result.clock();
         JsonObject json = describe(result.scenario());
-        if (result.scenario().hasSteps()) json.put("steps", StepsData.results(result.steps()));
-        if (!result.memory().nodes().isEmpty()) json.put("memory", result.memory().toJson());
+        if (result.scenario().hasSteps()) json.put("steps", StepsData.results(result));
+        if (!result.memory().nodes().isEmpty()) json.put("memory", result.memory().toJson(clock));
         result.load().ifPresent(load -> json.put("recovery", load.summary().toJson()));
         return json.put("seed", result.seed())
                 .put("hash", result.hashText())
@@ -54,9 +56,9 @@ public final class ResultJson {
                                 .map(ResultJson::of)
                                 .toList())
                 .put("figures", of(result.metrics()))
-                .put("shards", result.shards().toJson())
-                .put("service", result.service().toJson())
-                .put("timeline", of(result.timeline()))
+                .put("shards", result.shards().toJson(clock))
+                .put("service", result.service().toJson(clock))
+                .put("timeline", of(result.timeline(), clock))
                 .putAll(of(SeedResult.of(result).readings()));
     }
 
@@ -74,28 +76,26 @@ public final class ResultJson {
         return verdict.limits().isEmpty() ? json : json.put("limits", verdict.limitsJson());
     }
 
-    private static JsonObject of(Timeline timeline) {
-        long start = timeline.startNanos();
+    private static JsonObject of(Timeline timeline, ScenarioClock clock) {
         return new JsonObject()
-                .put("startNanos", start)
                 .put(
                         "initial",
-                        timeline.atStart().stream().map(change -> of(change, start)).toList())
+                        timeline.atStart().stream().map(change -> of(change, clock)).toList())
                 .put(
                         "changes",
                         timeline.duringScenario().stream()
-                                .map(change -> of(change, start))
+                                .map(change -> of(change, clock))
                                 .toList());
     }
 
-    private static JsonObject of(Change change, long startNanos) {
+    private static JsonObject of(Change change, ScenarioClock clock) {
         return new JsonObject()
-                .put("fromNanos", change.nanos() - startNanos)
+                .put("fromNanos", clock.nanos(change.nanos()))
                 .put(
                         "untilNanos",
                         change.untilNanos() == Change.OPEN
                                 ? null
-                                : change.untilNanos() - startNanos)
+                                : clock.nanos(change.untilNanos()))
                 .put("subject", change.subject())
                 .put("state", change.state().keyword())
                 .put("peer", change.peer())

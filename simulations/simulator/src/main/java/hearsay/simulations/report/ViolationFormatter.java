@@ -3,6 +3,7 @@ package hearsay.simulations.report;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.eventlog.EventLogFormatter;
 import hearsay.simulations.eventlog.Excerpt;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.scenario.RunResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,10 +63,13 @@ public final class ViolationFormatter {
 
     public static String format(
             RunResult result, InvariantResult.Violated violated, String replayCommand) {
-        var transcript = new EventLogFormatter(result.eventLog().names());
+        var transcript = new EventLogFormatter(result.eventLog());
         var excerpt =
                 Excerpt.around(
-                        result.eventLog().entries(), violated.nanos(), LINES_BEFORE, LINES_AFTER);
+                        result.eventLog().entries(),
+                        result.clock().toTimer(violated.nanos()),
+                        LINES_BEFORE,
+                        LINES_AFTER);
         return heading(result, violated)
                 + violated.invariant().description().indent(INDENT)
                 + finding(result, violated)
@@ -75,15 +79,13 @@ public final class ViolationFormatter {
                 + "\n";
     }
 
-    /// The violation's text and its excerpt have the times of the event log.
     private static String heading(RunResult result, InvariantResult.Violated violated) {
         return String.format(
                 Locale.ROOT,
-                "VIOLATED %s, seed %s, at %.1f s (%.3f s in the event log), %s\n",
+                "VIOLATED %s, seed %s, at %s s, %s\n",
                 violated.invariant().name(),
                 result.seed(),
-                (violated.nanos() - result.shards().startNanos()) / 1e9,
-                violated.nanos() / 1_000_000 / 1000.0,
+                ScenarioClock.ZERO.format(violated.nanos()),
                 violated.subject());
     }
 

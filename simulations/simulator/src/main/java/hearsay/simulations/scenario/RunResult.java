@@ -12,6 +12,7 @@ import hearsay.simulations.doubt.Doubt.Level;
 import hearsay.simulations.doubt.Doubts;
 import hearsay.simulations.doubt.Settlement;
 import hearsay.simulations.eventlog.EventLog;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.memory.MemoryReport;
 import hearsay.simulations.metric.ClientMetrics;
@@ -45,7 +46,7 @@ import java.util.stream.Stream;
 /// @param verdicts the verdict of each invariant, in order
 /// @param metrics the metrics
 /// @param hash a hash of the whole run; identical for the same scenario and seed in every JVM
-/// @param nanos the end time
+/// @param nanos the runtime's timer at the end
 /// @param injectedFaults the injected faults with fixed times and explicit ports, which replay the
 ///   scenario without randomness
 /// @param traffic the messages between the processes, if the run was recorded
@@ -145,7 +146,7 @@ public record RunResult(
         return new RunResult(
                 written,
                 seed,
-                steps.addTo(findings).verdicts(),
+                steps.addTo(findings, world.eventLog().clock()).verdicts(),
                 metrics,
                 world.eventLog(),
                 history,
@@ -269,6 +270,11 @@ public record RunResult(
                 memory,
                 newLoad,
                 newSettlement);
+    }
+
+    /// Returns the clock that converts the times in this result for output.
+    public ScenarioClock clock() {
+        return eventLog.clock();
     }
 
     public ShardHistory shards() {

@@ -19,6 +19,7 @@ import hearsay.simulations.check.RunMonitor;
 import hearsay.simulations.check.WriteRecorder;
 import hearsay.simulations.data.ReplicaComparison;
 import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.recovery.LoadReport;
@@ -58,9 +59,8 @@ import org.jspecify.annotations.Nullable;
 ///  start  │                  │ each request has ended │ views converge │ invariants are checked
 /// ```
 ///
-/// All times in a scenario are relative to its start, at which every node is serving and every
-/// replica has finished its first sync. The [WorldAge] decides how long after the world's start
-/// that is.
+/// Time 0 is the scenario's start, at which every node is serving and every replica has finished
+/// its first sync, or at which the boot has timed out. The [WorldAge] decides how long the boot is.
 public final class ScenarioRun {
 
     /// Timeout that exceeds the time any cluster needs to start or to read all keys back.
@@ -87,6 +87,7 @@ public final class ScenarioRun {
 
     private final InvariantContext context;
     private final World world;
+    private final ScenarioClock clock;
     private final long seed;
     private final History history = new History();
     private final WorkloadRunner workloadRunner;
@@ -119,7 +120,8 @@ public final class ScenarioRun {
         written = scaled.written();
         scenario = scaled.simulated();
         this.world = world;
-        runUntilStart(world);
+        runUntil(world, () -> WorldHealth.isReady(world));
+        world.runToRandomPhase();
         workloadRunner =
                 new WorkloadRunner(
                         scenario.workloads(),
@@ -131,6 +133,7 @@ public final class ScenarioRun {
             world.runWithoutCosts(CONNECT_NANOS);
         }
         world.beginScenario();
+        clock = world.eventLog().clock();
         world.watchMemory();
         if (scenario.commandLog().isOn()) {
             var log = world.clientFaults().log();
@@ -222,7 +225,10 @@ public final class ScenarioRun {
                         if (!e.isEndlessTurn()) throw e;
                         var violation =
                                 new InvariantResult.Violated(
-                                        responsiveness, text, run.world.nanos(), "a real server");
+                                        responsiveness,
+                                        text,
+                                        run.clock.nanos(run.world.nanos()),
+                                        "a real server");
                         return run.result(new CheckResults(List.of(violation), List.of()));
                     }
                 });
@@ -241,8 +247,7 @@ public final class ScenarioRun {
                 });
     }
 
-    /// Runs a scenario through all its phases up to a time of the event log, and hands its world to
-    /// an action.
+    /// Runs a scenario through all its phases up to a moment, and hands its world to an action.
     ///
     /// @throws IllegalArgumentException if the run does not include that time
     public static <T> T interrupt(
@@ -255,28 +260,25 @@ public final class ScenarioRun {
                 seed,
                 ProcessBehavior.DEFAULT,
                 run -> {
-                    long startNanos = run.world.nanos();
-                    // Printed times are rounded down to microseconds.
-                    long nanos = moment.toNanos() + 999;
+                    long nanos = run.clock.toTimer(moment.toNanos());
                     try {
-                        if (nanos >= startNanos) run.world.interruptAt(nanos);
+                        if (!moment.isNegative()) run.world.interruptAt(nanos);
                         run.execute();
                     } catch (InterruptedRunException reached) {
                         return action.apply(run.world, run.testbed);
                     }
-                    if (nanos >= startNanos && moment.toNanos() <= run.world.nanos()) {
+                    if (!moment.isNegative() && nanos <= run.world.nanos()) {
                         run.world.interruptAt(Long.MAX_VALUE);
                         return action.apply(run.world, run.testbed);
                     }
                     throw new IllegalArgumentException(
-                            "%s is not within the run; with seed %s it lasts from %s to %s of the event log."
+                            "%s is not within the run; with seed %s it lasts from 0 s to %s."
                                     .formatted(
                                             Durations.formatExactSeconds(moment),
                                             seed,
                                             Durations.formatExactSeconds(
-                                                    Duration.ofNanos(startNanos)),
-                                            Durations.formatExactSeconds(
-                                                    Duration.ofNanos(run.world.nanos()))));
+                                                    Duration.ofNanos(
+                                                            run.clock.nanos(run.world.nanos())))));
                 });
     }
 
@@ -285,7 +287,7 @@ public final class ScenarioRun {
     /// @param hashBefore the hash of everything that happened before the checkpoint
     public record CheckpointedResult(RunResult result, long hashBefore) {}
 
-    /// @param moment a world time between the start and the end of the scenario
+    /// @param moment a time between the start and the end of the scenario
     public static CheckpointedResult runWithCheckpoint(
             Scenario scenario, long seed, Duration moment) {
         var scaled = ScaledScenario.of(scenario);
@@ -296,7 +298,7 @@ public final class ScenarioRun {
                         ProcessBehavior.DEFAULT,
                         run -> {
                             run.startRecording();
-                            run.checkpointNanos = moment.toNanos();
+                            run.checkpointNanos = run.clock.toTimer(moment.toNanos());
                         });
         RunResult result =
                 finished.rerunsOf(scaled, ProcessBehavior.DEFAULT, new RunProgress())
@@ -319,17 +321,8 @@ public final class ScenarioRun {
                 ProcessBehavior.DEFAULT,
                 run -> {
                     run.begin();
-                    return run.hashBefore(moment.toNanos());
+                    return run.hashBefore(run.clock.toTimer(moment.toNanos()));
                 });
-    }
-
-    /// Returns the start of the scenario in world time, which is the time used in the event log.
-    public static Duration begin(Scenario scenario, long seed) {
-        try (var world = createWorld(ScaledScenario.of(scenario), seed, ProcessBehavior.DEFAULT)) {
-            runUntilStart(world);
-            return Duration.ofNanos(
-                    world.nanos() + (startsConnected(scenario) ? CONNECT_NANOS : 0));
-        }
     }
 
     private static RunResult run(
@@ -430,7 +423,6 @@ public final class ScenarioRun {
                 () -> {
                     try (var world = createWorld(scenario, seed, behavior)) {
                         var run = new ScenarioRun(scenario, world, seed, monitors);
-                        long startNanos = world.nanos();
                         try {
                             T result = action.apply(run);
                             if (run.sandbox != null) run.sandbox.requireNoLostAssertion();
@@ -439,7 +431,7 @@ public final class ScenarioRun {
                             e.setEventLog(world.eventLog());
                             throw e;
                         } finally {
-                            heap.setElapsed(world.nanos() - startNanos);
+                            heap.setElapsed(run.clock.nanos(world.nanos()));
                             if (run.sandbox != null) run.sandbox.close();
                         }
                     }
@@ -447,11 +439,6 @@ public final class ScenarioRun {
         var sandboxes = scenario.written().sandboxes();
         return heap.run(() ->
                 sandboxes.isPresent() ? sandboxes.get().supervise(simulation) : simulation.get());
-    }
-
-    private static void runUntilStart(World world) {
-        runUntil(world, () -> WorldHealth.isReady(world));
-        world.runToRandomPhase();
     }
 
     /// A question about overload is one about a running service, and not about all of its clients
@@ -631,7 +618,7 @@ public final class ScenarioRun {
 
     private void compareReplicas() {
         world.waiveCosts();
-        replicas = ReplicaComparison.begin(testbed, scenario.requiresEqualReplicas());
+        replicas = ReplicaComparison.begin(testbed, clock, scenario.requiresEqualReplicas());
         while (!replicas.isOver()) world.runFor(STEP_NANOS);
     }
 

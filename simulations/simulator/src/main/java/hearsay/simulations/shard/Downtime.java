@@ -3,6 +3,7 @@ package hearsay.simulations.shard;
 import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Request;
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.shard.ShardHistory.Vacancy;
 import hearsay.simulations.text.Durations;
 import java.util.ArrayList;
@@ -32,10 +33,10 @@ public final class Downtime {
             return untilNanos - fromNanos;
         }
 
-        JsonObject toJson() {
+        JsonObject toJson(ScenarioClock clock) {
             return new JsonObject()
-                    .put("fromNanos", fromNanos)
-                    .put("untilNanos", untilNanos)
+                    .put("fromNanos", clock.nanos(fromNanos))
+                    .put("untilNanos", clock.nanos(untilNanos))
                     .put("open", isOpen);
         }
     }

@@ -5,6 +5,7 @@ import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.Request;
 import hearsay.simulations.column.Selection;
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.shard.ShardHistory.Vacancy;
 import hearsay.simulations.text.SlotText;
 import java.util.ArrayList;
@@ -117,16 +118,16 @@ public final class RangeHistory {
         return (ofKey != null && ofKey.covers(due, due)) || writeSamples.isFatalAt(due);
     }
 
-    JsonObject toJson() {
+    JsonObject toJson(ScenarioClock clock) {
         var counts = new JsonObject();
         errors.forEach(counts::put);
         return new JsonObject()
                 .put("slots", SlotText.of(slots()))
-                .put("vacancies", vacancies.stream().map(Vacancy::toJson).toList())
+                .put("vacancies", vacancies.stream().map(each -> each.toJson(clock)).toList())
                 .put(
                         "outages",
                         downtime.atLeast(Gap.MIN_NANOS).stream()
-                                .map(Downtime.Period::toJson)
+                                .map(each -> each.toJson(clock))
                                 .toList())
                 .put("errors", counts);
     }

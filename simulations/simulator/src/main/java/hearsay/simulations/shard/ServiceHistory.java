@@ -6,6 +6,7 @@ import hearsay.simulations.check.RequestLog;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.NodeNames;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.replica.ReplicaHistory;
 import hearsay.simulations.timeline.Timeline;
@@ -198,17 +199,17 @@ public final class ServiceHistory {
         return limitsThroughput;
     }
 
-    public JsonObject toJson() {
+    public JsonObject toJson(ScenarioClock clock) {
         SortedMap<String, Long> sums = new TreeMap<>();
         for (RangeHistory range : ranges)
             range.errors().forEach((kind, count) -> sums.merge(kind, count, Long::sum));
         var errors = new JsonObject();
         sums.forEach(errors::put);
         return new JsonObject()
-                .put("fromNanos", shards.startNanos())
-                .put("untilNanos", shards.endNanos())
-                .put("healedNanos", shards.healedNanos())
-                .put("ranges", ranges.stream().map(RangeHistory::toJson).toList())
+                .put("fromNanos", clock.nanos(shards.startNanos()))
+                .put("untilNanos", clock.nanos(shards.endNanos()))
+                .put("healedNanos", clock.nanos(shards.healedNanos()))
+                .put("ranges", ranges.stream().map(each -> each.toJson(clock)).toList())
                 .put("errors", errors);
     }
 

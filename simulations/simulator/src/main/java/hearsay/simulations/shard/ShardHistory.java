@@ -2,6 +2,7 @@ package hearsay.simulations.shard;
 
 import hearsay.gossip.model.SlotSet;
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.world.WorldPlan;
 import java.util.Comparator;
 import java.util.List;
@@ -51,12 +52,12 @@ public record ShardHistory(
                     : Optional.empty();
         }
 
-        JsonObject toJson() {
+        JsonObject toJson(ScenarioClock clock) {
             return new JsonObject()
                     .put("shard", shard)
                     .put("master", master)
-                    .put("fromNanos", fromNanos)
-                    .put("untilNanos", untilNanos == OPEN ? null : untilNanos)
+                    .put("fromNanos", clock.nanos(fromNanos))
+                    .put("untilNanos", untilNanos == OPEN ? null : clock.nanos(untilNanos))
                     .put("endedBy", endedBy.map(LossCause::label).orElse(null));
         }
     }
@@ -76,14 +77,16 @@ public record ShardHistory(
             return failedNanos.stream().map(nanos -> electedNanos - nanos).findFirst();
         }
 
-        JsonObject toJson() {
+        JsonObject toJson(ScenarioClock clock) {
             return new JsonObject()
                     .put("shard", shard)
                     .put("master", master)
                     .put("successor", successor)
                     .put("cause", cause.label())
-                    .put("failedNanos", failedNanos.isPresent() ? failedNanos.getAsLong() : null)
-                    .put("electedNanos", electedNanos)
+                    .put(
+                            "failedNanos",
+                            failedNanos.isPresent() ? clock.nanos(failedNanos.getAsLong()) : null)
+                    .put("electedNanos", clock.nanos(electedNanos))
                     .put("needless", isNeedless);
         }
     }
@@ -108,12 +111,12 @@ public record ShardHistory(
                     : Optional.empty();
         }
 
-        JsonObject toJson() {
+        JsonObject toJson(ScenarioClock clock) {
             return new JsonObject()
                     .put("master", master)
                     .put("cause", cause.label())
-                    .put("fromNanos", fromNanos)
-                    .put("untilNanos", untilNanos);
+                    .put("fromNanos", clock.nanos(fromNanos))
+                    .put("untilNanos", clock.nanos(untilNanos));
         }
     }
 
@@ -171,9 +174,9 @@ public record ShardHistory(
         return Math.min(vacancy.untilNanos, healedNanos) - vacancy.fromNanos;
     }
 
-    public JsonObject toJson() {
+    public JsonObject toJson(ScenarioClock clock) {
         return new JsonObject()
-                .put("masters", tenures.stream().map(Tenure::toJson).toList())
-                .put("failovers", failovers.stream().map(Failover::toJson).toList());
+                .put("masters", tenures.stream().map(each -> each.toJson(clock)).toList())
+                .put("failovers", failovers.stream().map(each -> each.toJson(clock)).toList());
     }
 }

@@ -41,7 +41,7 @@ final class AskOptions {
         if (line.isEmpty()) return;
         if (!hasMoment)
             throw new ParameterException(
-                    spec.commandLine(), "--ask requires --at, as in --at 21 --ask INFO");
+                    spec.commandLine(), "--ask requires --at, as in --at 12.5 --ask INFO");
         CommandOptions.refuse(
                 spec,
                 "--ask",

@@ -1,8 +1,12 @@
 package hearsay.simulations.sim;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
@@ -15,6 +19,7 @@ import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventLogFormatter;
 import hearsay.simulations.eventlog.Excerpt;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.page.ReportOption;
 import hearsay.simulations.page.RunData;
@@ -115,7 +120,8 @@ public final class ReplayCommand implements Callable<Integer> {
             names = "--since",
             paramLabel = "TIME",
             converter = TimeOption.Moment.class,
-            description = "Prints nothing before this time, for instance 12s.")
+            description =
+                    "Prints nothing before this time, such as 12s. The scenario starts at 0, and its boot has negative times.")
     private @Nullable Duration from;
 
     @Option(
@@ -189,6 +195,7 @@ public final class ReplayCommand implements Callable<Integer> {
                                     .unwrapped());
         }
         Scenario scenario = options.loadScenario(file);
+        if (isDirectory) warnOfBootTimes(directory);
         return replay(
                 scenario, file, seed, isDirectory && hash == null ? recordedHash(directory) : hash);
     }
@@ -240,14 +247,15 @@ public final class ReplayCommand implements Callable<Integer> {
     }
 
     private void print(RunResult result) {
-        var transcript = new EventLogFormatter(result.eventLog().names());
+        var transcript = new EventLogFormatter(result.eventLog());
+        Predicate<EventLogEntry> filter = entryFilter(result.clock());
         List<EventLogEntry> entries = result.eventLog().entries();
         List<EventLogEntry> shown;
         if (around != null) {
-            long nanos = around.toNanos();
+            long nanos = result.clock().toTimer(around.toNanos());
             Excerpt excerpt =
                     Excerpt.around(
-                            entries.stream().filter(entryFilter()).toList(),
+                            entries.stream().filter(filter).toList(),
                             nanos,
                             LINES_AROUND,
                             LINES_AROUND);
@@ -258,11 +266,11 @@ public final class ReplayCommand implements Callable<Integer> {
                             .toList();
             writer().print(transcript.of(excerpt));
         } else {
-            shown = entries.stream().filter(entryFilter()).toList();
-            transcript.write(entries, entryFilter(), writer());
+            shown = entries.stream().filter(filter).toList();
+            transcript.write(entries, filter, writer());
         }
         if (!JsonReport.isRequested(writer())) return;
-        var lines = new JsonLinesWriter(result.eventLog().names());
+        var lines = new JsonLinesWriter(result.eventLog());
         JsonReport.putAll(writer(), ResultJson.of(result).members());
 
         JsonReport.put(writer(), "events", shown.stream().map(lines::toJson).toList());
@@ -282,13 +290,14 @@ public final class ReplayCommand implements Callable<Integer> {
         errors.flush();
     }
 
-    private Predicate<EventLogEntry> entryFilter() {
-        long fromNanos = from == null ? 0 : from.toNanos();
+    /// Both ends include the events that are printed with their time.
+    private Predicate<EventLogEntry> entryFilter(ScenarioClock clock) {
+        long fromNanos = from == null ? Long.MIN_VALUE : from.toNanos();
         long untilNanos = until == null ? Long.MAX_VALUE : until.toNanos();
         String nodeFilter = node;
         return entry ->
-                entry.nanos() >= fromNanos
-                        && entry.nanos() <= untilNanos
+                MILLISECONDS.toNanos(clock.millis(entry.nanos())) >= fromNanos
+                        && clock.nanos(entry.nanos()) <= untilNanos
                         && (nodeFilter == null
                                 || entry.isFrom(nodeFilter)
                                 || entry.isFrom(EventLogEntry.WORLD))
@@ -333,6 +342,21 @@ public final class ReplayCommand implements Callable<Integer> {
                                                 .formatted(String.join(", ", different))));
         JsonReport.put(writer(), "recordedByAnotherVersion", true);
         JsonReport.put(writer(), "differentMetrics", different);
+    }
+
+    /// Earlier releases saved times that count from the boot, and a user may be about to pass one
+    /// of them to `--around`. In their results, the scenario does not start at 0.
+    private void warnOfBootTimes(Path directory) throws IOException {
+        JsonNode start =
+                new ObjectMapper()
+                        .readTree(directory.resolve(OutputDirectory.METRICS_FILE).toFile())
+                        .at("/service/fromNanos");
+        if (start.isNumber() && start.asLong() == 0) return;
+        PrintWriter errors = spec.commandLine().getErr();
+        errors.printf(
+                "Warning: The times in the files of %s count from the boot, because an earlier version wrote them. replay counts from the scenario's start, so take times from its output.%n",
+                directory);
+        errors.flush();
     }
 
     private void requireOwnFiles(Path directory) {

@@ -10,7 +10,6 @@ import hearsay.simulations.page.Page;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.web.FormData;
 import hearsay.simulations.web.HttpResponse;
@@ -76,8 +75,7 @@ final class ScenarioSite implements AutoCloseable {
     /// Repeatedly runs and renders the same branch.
     private void runWarmUp(RunResult run) {
         try {
-            Duration start = ScenarioRun.begin(run.scenario(), run.seed());
-            Duration middle = start.plus(run.scenario().duration().dividedBy(2));
+            Duration middle = run.scenario().duration().dividedBy(2);
             for (int i = 0; i < WARM_UP_ITERATIONS && !branchRequested; i++) {
                 Branch branch = Branch.of(run, middle, WARM_UP_FAULT);
                 var unused = render(BranchData.of(branch, WARM_UP_FAULT, ""));

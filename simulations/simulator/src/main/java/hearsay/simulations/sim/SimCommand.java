@@ -88,8 +88,8 @@ import picocli.CommandLine.Spec;
             "  ${ROOT-COMMAND-NAME} sim kill-master --seed 7 --out /tmp/seven",
             "  ${ROOT-COMMAND-NAME} sim kill-master --seeds 1..1000 --set timeout=5s",
             "  ${ROOT-COMMAND-NAME} sim choose-node-timeout --sweep timeout=1s,5s --limit \"worst outage < 10s\"",
-            "  ${ROOT-COMMAND-NAME} sim kill-master --at 27.5 --fault \"pause = 7003, for = 5s\"",
-            "  ${ROOT-COMMAND-NAME} sim kill-master --at 21 --ask \"CLUSTER NODES\" --node 7002",
+            "  ${ROOT-COMMAND-NAME} sim kill-master --at 19.5 --fault \"pause = 7003, for = 5s\"",
+            "  ${ROOT-COMMAND-NAME} sim kill-master --at 12.5 --ask \"CLUSTER NODES\" --node 7002",
             "  ${ROOT-COMMAND-NAME} sim my-scenario.conf --shrink",
             "  ${ROOT-COMMAND-NAME} sim museum     # lists former Redis bugs that can be reproduced"
         })
@@ -131,7 +131,8 @@ public final class SimCommand implements Callable<Integer> {
             names = "--at",
             paramLabel = "TIME",
             converter = TimeOption.Moment.class,
-            description = "A time of the event log, at which to inject --fault or to send --ask.")
+            description =
+                    "A time since the scenario's start, at which to inject --fault or to send --ask.")
     private @Nullable Duration at;
 
     @Option(
@@ -316,7 +317,7 @@ public final class SimCommand implements Callable<Integer> {
         ask.check(at != null, spec);
         if (!ask.isRequested() && (at == null) != faults.isEmpty())
             throw usageError(
-                    "--at and --fault must be used together: --at 27.5 --fault \"crash = master of slot 0\"");
+                    "--at and --fault must be used together: --at 19.5 --fault \"crash = master of slot 0\"");
         if (seeds != null && (at != null || saveFile != null))
             throw usageError(
                     "%s needs a single seed: save that scenario with --save, and run the file with --seeds."

@@ -27,21 +27,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /// The records of a run that help to debug its failure.
-///
-/// @param startNanos the time at which the world had formed and the test began
-record RunEvidence(EventLog log, StepReport steps, long startNanos) {
+record RunEvidence(EventLog log, StepReport steps) {
 
     private static final int MAX_STEPS = 8;
     private static final int MAX_WARNINGS_PER_NODE = 3;
     private static final int MAX_LINE_LENGTH = 240;
 
     static RunEvidence of(RunResult run) {
-        return new RunEvidence(run.eventLog(), run.steps(), run.shards().startNanos());
+        return new RunEvidence(run.eventLog(), run.steps());
     }
 
     static RunEvidence of(ServerException problem) {
         return new RunEvidence(
-                problem.eventLog().orElseGet(() -> new EventLog(() -> 0)), StepReport.NONE, 0);
+                problem.eventLog().orElseGet(() -> new EventLog(() -> 0)), StepReport.NONE);
     }
 
     Optional<Integer> failedLine() {
@@ -72,7 +70,7 @@ record RunEvidence(EventLog log, StepReport steps, long startNanos) {
                             directory.resolve(server.getKey() + ".log"),
                             server.getValue(),
                             ISO_8859_1));
-        String events = new EventLogFormatter(log.names()).of(log.entries());
+        String events = new EventLogFormatter(log).of(log.entries());
         files.add(Files.writeString(directory.resolve("events.txt"), events));
         return files;
     }
@@ -99,7 +97,8 @@ record RunEvidence(EventLog log, StepReport steps, long startNanos) {
             // Servers log a refused vote as a warning, but the event log does not.
             boolean isWarning =
                     entry.level() == Log.Level.WARNING || entry.is(EventNames.REFUSES_VOTE);
-            if (!isWarning || entry.nanos() < startNanos || entry.nanos() > endNanos) continue;
+            if (!isWarning || log.clock().nanos(entry.nanos()) < 0 || entry.nanos() > endNanos)
+                continue;
             String text = ProtocolEvents.serverLineOf(entry).orElse("");
             Set<String> shown =
                     shownByNode.computeIfAbsent(entry.source(), node -> new HashSet<>());
@@ -118,8 +117,8 @@ record RunEvidence(EventLog log, StepReport steps, long startNanos) {
         return lines.reversed();
     }
 
-    private static String format(long nanos, String source, String text) {
-        return String.format(Locale.ROOT, "%6.3f s  %s: %s", nanos / 1e9, source, text);
+    private String format(long nanos, String source, String text) {
+        return String.format(Locale.ROOT, "%6s s  %s: %s", log.clock().format(nanos), source, text);
     }
 
     private static void addSection(List<String> lines, String heading, List<String> content) {

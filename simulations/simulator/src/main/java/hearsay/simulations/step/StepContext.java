@@ -3,6 +3,7 @@ package hearsay.simulations.step;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.eventlog.NodeNames;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.protocol.Occurrence;
 import hearsay.simulations.protocol.Participants;
@@ -24,6 +25,7 @@ final class StepContext {
 
     final ScenarioTestbed testbed;
     final NodeNames names;
+    final ScenarioClock clock;
     final Map<String, String> saved = new TreeMap<>();
 
     private final List<Integer> sentinels;
@@ -35,7 +37,8 @@ final class StepContext {
 
     private List<Integer> it = List.of();
 
-    StepContext(ScenarioTestbed testbed, NodeNames names) {
+    StepContext(ScenarioTestbed testbed, NodeNames names, ScenarioClock clock) {
+        this.clock = clock;
         this.testbed = testbed;
         this.names = names;
         sentinels =

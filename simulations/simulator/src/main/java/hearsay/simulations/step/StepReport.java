@@ -4,6 +4,7 @@ import hearsay.simulations.check.CheckResults;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.protocol.Occurrence;
 import java.util.List;
 import java.util.Optional;
@@ -45,14 +46,14 @@ public record StepReport(List<Result> results, List<Occurrence> trace, List<Doub
 
     /// Returns the results of the invariants, preceded by the verdict on the steps if there are
     /// any.
-    public CheckResults addTo(CheckResults others) {
+    public CheckResults addTo(CheckResults others, ScenarioClock clock) {
         if (results.isEmpty()) return others;
         return new CheckResults(
-                Stream.concat(Stream.of(verdict()), others.verdicts().stream()).toList(),
+                Stream.concat(Stream.of(verdict(clock)), others.verdicts().stream()).toList(),
                 others.metrics());
     }
 
-    private InvariantResult verdict() {
+    private InvariantResult verdict(ScenarioClock clock) {
         var failure = failure().orElse(null);
         long checkCount = results.stream().filter(result -> result.step.isCheck()).count();
         if (failure == null)
@@ -68,7 +69,7 @@ public record StepReport(List<Result> results, List<Occurrence> trace, List<Doub
                                 .knownFailure()
                                 .map(known -> "\n" + known.describe())
                                 .orElse(""),
-                failure.nanos,
+                clock.nanos(failure.nanos),
                 "line " + failure.step.line());
     }
 }

@@ -4,6 +4,7 @@ import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.NodeNames;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.nemesis.Injection;
@@ -63,7 +64,7 @@ public final class StepRunner {
         this.steps = steps;
         this.testbed = testbed;
         this.scheduler = scheduler;
-        context = new StepContext(testbed, names);
+        context = new StepContext(testbed, names, new ScenarioClock(scheduler.startNanos()));
         commands = new CommandSteps(context, scheduler, this::end);
         fixture = new FixtureSteps(context, this::end);
     }

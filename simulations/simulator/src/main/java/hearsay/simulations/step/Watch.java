@@ -208,8 +208,8 @@ abstract sealed class Watch permits OccurrenceWatch, ViewWatch {
         if ("yes".equals(occurrence.fields().get("held"))) shown.add("held");
         return String.format(
                 Locale.ROOT,
-                "%8.3f s  %s",
-                occurrence.nanos() / 1e9,
+                "%8s s  %s",
+                context.clock.format(occurrence.nanos()),
                 occurrence.describe(field -> !occurrence.isMessage() || shown.contains(field)));
     }
 

@@ -7,7 +7,6 @@ import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventLogFormatter;
 import hearsay.simulations.eventlog.Excerpt;
-import hearsay.simulations.eventlog.NodeNames;
 import hearsay.simulations.traffic.Traffic;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -43,23 +42,22 @@ public final class EventLogFiles {
         Files.createDirectories(directory);
         for (var log : eventLog.serverLogs().entrySet())
             Files.writeString(directory.resolve(log.getKey() + ".log"), log.getValue(), ISO_8859_1);
-        NodeNames names = eventLog.names();
         List<EventLogEntry> entries = eventLog.entries();
         List<DeliveredMessage> deliveries =
                 traffic.orInferredFrom(eventLog).deliveredBetweenNodes();
         try (BufferedWriter file = Files.newBufferedWriter(directory.resolve("events.txt"))) {
-            new EventLogFormatter(names).write(entries, entry -> true, file);
+            new EventLogFormatter(eventLog).write(entries, entry -> true, file);
         }
         try (BufferedWriter file = Files.newBufferedWriter(directory.resolve("events.jsonl"))) {
-            new JsonLinesWriter(names).write(entries, file);
+            new JsonLinesWriter(eventLog).write(entries, file);
         }
         try (BufferedWriter file = Files.newBufferedWriter(directory.resolve("shiviz.log"))) {
             Predicate<EventLogEntry> noise = Excerpt::isNoise;
-            new ShivizWriter(names)
+            new ShivizWriter(eventLog)
                     .write(entries.stream().filter(noise.negate()).toList(), deliveries, file);
         }
         try (BufferedWriter file = Files.newBufferedWriter(directory.resolve("trace.json"))) {
-            new TraceWriter(names).write(entries, deliveries, failureTimes, untilNanos, file);
+            new TraceWriter(eventLog).write(entries, deliveries, failureTimes, untilNanos, file);
         }
     }
 }

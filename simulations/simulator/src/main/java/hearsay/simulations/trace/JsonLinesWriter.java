@@ -2,8 +2,10 @@ package hearsay.simulations.trace;
 
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.eventlog.EntryContent;
+import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.NodeNames;
+import hearsay.simulations.eventlog.ScenarioClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -18,7 +20,7 @@ import java.util.Locale;
 ///
 /// | member    | contents |
 /// |-----------|---------------|
-/// | `nanos`   | integer nanoseconds since the world started; never decreases |
+/// | `nanos`   | integer nanoseconds since the scenario's start, negative during the boot; never decreases |
 /// | `node`    | a node name, a client name (`client-3`), or `world` |
 /// | `level`   | `debug`, `verbose`, `notice` or `warning` |
 /// | `word`    | the event type, in kebab-case |
@@ -29,9 +31,11 @@ import java.util.Locale;
 public final class JsonLinesWriter {
 
     private final NodeNames names;
+    private final ScenarioClock clock;
 
-    public JsonLinesWriter(NodeNames names) {
-        this.names = names;
+    public JsonLinesWriter(EventLog log) {
+        names = log.names();
+        clock = log.clock();
     }
 
     /// Writes the entries and flushes `out`, leaving it open.
@@ -47,7 +51,7 @@ public final class JsonLinesWriter {
     /// Returns the object for one line.
     public JsonObject toJson(EventLogEntry entry) {
         return new JsonObject()
-                .put("nanos", entry.nanos())
+                .put("nanos", clock.nanos(entry.nanos()))
                 .put("node", entry.source())
                 .put("level", entry.level().name().toLowerCase(Locale.ROOT))
                 .put("word", entry.type())

@@ -1,9 +1,10 @@
 package hearsay.simulations.trace;
 
 import hearsay.simulations.eventlog.DeliveredMessage;
+import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.NodeNames;
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.eventlog.ScenarioClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -32,9 +33,11 @@ import java.util.stream.Collectors;
 public final class ShivizWriter {
 
     private final NodeNames names;
+    private final ScenarioClock scenarioClock;
 
-    public ShivizWriter(NodeNames names) {
-        this.names = names;
+    public ShivizWriter(EventLog log) {
+        names = log.names();
+        scenarioClock = log.clock();
     }
 
     /// The order of events within one nanosecond: receive, act, send. A message with zero latency
@@ -121,8 +124,8 @@ public final class ShivizWriter {
         return events;
     }
 
-    private static String formatSeconds(long nanos) {
-        return Durations.formatDecimal(nanos / 1_000_000 / 1000.0, 3) + " ";
+    private String formatSeconds(long nanos) {
+        return scenarioClock.format(nanos) + " ";
     }
 
     private static String formatClock(Map<String, Long> clock) {

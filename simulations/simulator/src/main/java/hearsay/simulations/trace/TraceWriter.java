@@ -2,9 +2,11 @@ package hearsay.simulations.trace;
 
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.eventlog.DeliveredMessage;
+import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.Excerpt;
 import hearsay.simulations.eventlog.NodeNames;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.eventlog.WorldEvent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,6 +25,8 @@ import java.util.TreeMap;
 /// significant events as instants. A second track below it shows the bus messages that it sent and
 /// received, connected by arrows. A counter shows failed client operations per 100 ms.
 ///
+/// The trace begins at time 0 and omits the boot, because Perfetto drops negative timestamps.
+///
 /// Source: "Trace Event Format", the phases M, X, i, s, f and C.
 public final class TraceWriter {
 
@@ -37,9 +41,11 @@ public final class TraceWriter {
     private static final long MIN_GAP_NANOS = 1_000;
 
     private final NodeNames names;
+    private final ScenarioClock clock;
 
-    public TraceWriter(NodeNames names) {
-        this.names = names;
+    public TraceWriter(EventLog log) {
+        names = log.names();
+        clock = log.clock();
     }
 
     /// A slice of a track.
@@ -77,9 +83,11 @@ public final class TraceWriter {
         Map<String, Integer> tracks = assignTracks(entries, messages);
         List<JsonObject> events = trackNameEvents(tracks, !messages.isEmpty());
         for (Slice slice : NodeTrack.buildSlices(entries, tracks, untilNanos))
-            events.add(event(slice));
+            if (clock.nanos(slice.toNanos()) > 0) events.add(event(slice));
         for (EventLogEntry entry : entries)
-            if (!Excerpt.isNoise(entry) && !entry.is(WorldEvent.FAILED_OPERATION))
+            if (clock.nanos(entry.nanos()) >= 0
+                    && !Excerpt.isNoise(entry)
+                    && !entry.is(WorldEvent.FAILED_OPERATION))
                 events.add(instant(entry, track(tracks, entry.source())));
         addFlowEvents(messages, tracks, events);
         addFailures(failureTimes, events);
@@ -139,27 +147,29 @@ public final class TraceWriter {
         return event("M", type, process, track).put("args", Map.of(key, value));
     }
 
-    private static JsonObject event(Slice slice) {
+    private JsonObject event(Slice slice) {
+        long fromNanos = Math.max(0, clock.nanos(slice.fromNanos()));
         return event("X", slice.name(), CLUSTER_PID, slice.track())
-                .put("ts", micros(slice.fromNanos()))
-                .put("dur", micros(slice.toNanos() - slice.fromNanos()));
+                .put("ts", micros(fromNanos))
+                .put("dur", micros(clock.nanos(slice.toNanos()) - fromNanos));
     }
 
     private JsonObject instant(EventLogEntry entry, int track) {
         var args = new JsonObject().put("text", names.replaceIds(entry.text()));
         return event("i", entry.type(), CLUSTER_PID, track)
-                .put("ts", micros(entry.nanos()))
+                .put("ts", micros(clock.nanos(entry.nanos())))
                 .put("s", "t")
                 .put("args", args.putAll(JsonLinesWriter.details(entry, names)));
     }
 
     /// Adds a flow, drawn as an arrow, for each message. Flow events attach to slices, so each end
     /// gets a small slice.
-    private static void addFlowEvents(
+    private void addFlowEvents(
             List<DeliveredMessage> messages, Map<String, Integer> tracks, List<JsonObject> events) {
         List<End> ends = new ArrayList<>();
         for (int i = 0; i < messages.size(); i++) {
             DeliveredMessage message = messages.get(i);
+            if (clock.nanos(message.sentNanos()) < 0) continue;
             ends.add(
                     new End(
                             track(tracks, message.from()) + 1,
@@ -196,13 +206,14 @@ public final class TraceWriter {
             JsonObject flow = event(end.isStart() ? "s" : "f", "message", CLUSTER_PID, end.track());
             flow.put("cat", "bus").put("id", end.messageIndex() + 1);
             if (!end.isStart()) flow.put("bp", "e");
-            events.add(flow.put("ts", micros(from)));
+            events.add(flow.put("ts", micros(clock.nanos(from))));
         }
     }
 
-    private static void addFailures(long[] failureTimes, List<JsonObject> events) {
+    private void addFailures(long[] failureTimes, List<JsonObject> events) {
         Map<Long, Integer> counts = new TreeMap<>();
-        for (long nanos : failureTimes) counts.merge(nanos / BUCKET_NANOS, 1, Integer::sum);
+        for (long nanos : failureTimes)
+            counts.merge(clock.nanos(nanos) / BUCKET_NANOS, 1, Integer::sum);
         long nextBucket = 0;
         for (Map.Entry<Long, Integer> entry : counts.entrySet()) {
             if (entry.getKey() > nextBucket) events.add(failureCounterEvent(nextBucket, 0));

@@ -125,14 +125,11 @@ public final class World implements AutoCloseable {
                         ? new Dns(
                                 plan.platform().dns(), eventQueue(), new StaleNameLogger(eventLog))
                         : null;
-        // The test kit's command log has wall-clock times.
-        long logOriginMillis =
-                plan.platform().loopback().isPresent() ? VirtualClock.START_MILLIS : 0;
         // Not split from the simulation's generator, which would change the history of every seed.
         clientFaults =
                 new ClientFaults(
                         RandomGeneratorFactory.of("L64X128MixRandom").create(~seed),
-                        () -> logOriginMillis + simulation.eventQueue().nanos() / NANOS_PER_MILLI);
+                        this::commandLogMillis);
         var topology = new ClusterPlan(plan.masters(), plan.replicas(), plan.firstPort(), true);
         if (!isCluster()) createReplicationGroups(topology);
         else if (plan.observedNodes().isEmpty()) createCluster(topology);
@@ -162,10 +159,11 @@ public final class World implements AutoCloseable {
         initialNodesConfs = null;
     }
 
-    /// Ends the setup, once all nodes are serving. From now on data takes time, and Kubernetes
-    /// supervises the processes.
+    /// Ends the boot, once all nodes are serving. This is time 0 of all output. From now on data
+    /// takes time, and Kubernetes supervises the processes.
     public void beginScenario() {
         if (hasBegun) return;
+        eventLog.markScenarioStart();
         if (plan.platform().data().isPresent()) hosts.values().forEach(World::saveIfConfigured);
         aging.ageSnapshots(this);
         hasBegun = true;
@@ -177,6 +175,13 @@ public final class World implements AutoCloseable {
             controlPlane =
                     new ControlPlane(
                             plan, hosts(), sentinels(), network, dns, simulation, eventLog);
+    }
+
+    /// The test kit's command log has wall-clock times.
+    private long commandLogMillis() {
+        return plan.platform().loopback().isPresent()
+                ? VirtualClock.START_MILLIS + nanos() / NANOS_PER_MILLI
+                : eventLog.clock().millis(nanos());
     }
 
     /// Starts to sample the nodes' memory and to enforce its limit, if the plan asks for that.
@@ -578,7 +583,7 @@ public final class World implements AutoCloseable {
     }
 
     /// Returns the client faults and the command log of all processes. The log's times are
-    /// milliseconds since the world began, or since the epoch with a [LoopbackPlan].
+    /// milliseconds since the scenario's start, or since the epoch with a [LoopbackPlan].
     public ClientFaults clientFaults() {
         return clientFaults;
     }

@@ -6,13 +6,6 @@ export const MARGIN = 14;
 
 const STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1e3, 2e3, 5e3, 1e4, 2e4, 3e4, 6e4, 12e4, 3e5, 6e5, 12e5, 18e5, 36e5];
 
-// Times are shown from the start of the scenario on, whereas the data has those of the event log.
-let origin = 0;
-
-export function countFrom(time) {
-  origin = time;
-}
-
 export function toX(time, from, to, width) {
   return GUTTER + ((time - from) / (to - from)) * (width - GUTTER - MARGIN);
 }
@@ -26,7 +19,7 @@ export function ticks(from, to, width) {
   const room = ((to - from) * 80) / Math.max(80, width - GUTTER - MARGIN);
   const step = STEPS.find((each) => each >= room) ?? STEPS.at(-1);
   const all = [];
-  for (let time = origin + Math.ceil((from - origin) / step) * step; time <= to; time += step) all.push(time);
+  for (let time = Math.ceil(from / step) * step; time <= to; time += step) all.push(time);
   return { step, all };
 }
 
@@ -38,7 +31,9 @@ export function clock(time, step = 1, wall = 0) {
     return step < 1000 ? `${text}.${String(millis % 1000).padStart(3, "0")}` : text;
   }
   const decimals = step >= 1000 ? 0 : step >= 100 ? 1 : step >= 10 ? 2 : 3;
-  const seconds = Math.round((time - origin) * 1000) / 1e6 + 0;
+  // Milliseconds are rounded up, as in the event log. Adding 0 turns -0 into 0.
+  const rounded = decimals === 3 ? Math.ceil(Math.round(time * 1000) / 1000) : Math.round(time / 10 ** (3 - decimals));
+  const seconds = rounded / 10 ** decimals + 0;
   if (seconds < 600) return `${seconds.toFixed(decimals)} s`;
   const minutes = String(Math.floor(seconds / 60) % 60).padStart(2, "0");
   return `${Math.floor(seconds / 3600)}:${minutes}:${(seconds % 60).toFixed(decimals).padStart(decimals ? decimals + 3 : 2, "0")}`;

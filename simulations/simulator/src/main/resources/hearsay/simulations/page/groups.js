@@ -47,7 +47,7 @@ export class Groups {
   // What was on its way between two moments, for lines from row to row.
   messagesWithin(from, to) {
     if (this.rows.length === this.#run.nodes.length) return this.#run.messagesWithin(from, to);
-    this.#messages ??= this.#together(this.#run.messagesWithin(0, this.#run.end));
+    this.#messages ??= this.#together(this.#run.messagesWithin(this.#run.boot, this.#run.end));
     const first = lastUpTo(this.#messages, from - 1, "sent") + 1;
     return this.#messages.slice(first, lastUpTo(this.#messages, to, "sent") + 1);
   }

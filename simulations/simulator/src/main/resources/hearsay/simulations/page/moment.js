@@ -53,8 +53,8 @@ export class Moment {
   // Going anywhere ends following what happens now, unless `isNow` says that this is it.
   goTo(time, isNow = false) {
     this.follows = isNow;
-    const { begin, end } = this.#run;
-    const next = Math.min(Math.max(time, Math.min(0, begin)), end);
+    const { boot, begin, end } = this.#run;
+    const next = Math.min(Math.max(time, Math.min(boot, begin)), end);
     if (next === this.time) return;
     this.time = next;
     if (next < this.from || next > this.to) {
@@ -68,9 +68,9 @@ export class Moment {
   // The stretch of time to show.
   show(from, to, isNow = false) {
     this.follows = isNow;
-    const { end } = this.#run;
-    const length = Math.min(Math.max(to - from, SHORTEST), end);
-    this.from = Math.min(Math.max(from, 0), end - length);
+    const { boot, end } = this.#run;
+    const length = Math.min(Math.max(to - from, SHORTEST), end - boot);
+    this.from = Math.min(Math.max(from, boot), end - length);
     this.to = this.from + length;
     this.#say("window");
   }

@@ -23,7 +23,7 @@ export class Overview {
   }
 
   #x(time) {
-    return toX(time, 0, this.#run.end, this.#width);
+    return toX(time, this.#run.boot, this.#run.end, this.#width);
   }
 
   // The whole run is drawn once, and the reader's part of it over that in each frame.
@@ -115,7 +115,7 @@ export class Overview {
     let grip = null;
     canvas.addEventListener("pointerdown", (event) => {
       const x = event.offsetX;
-      const time = toTime(x, 0, this.#run.end, this.#width);
+      const time = toTime(x, this.#run.boot, this.#run.end, this.#width);
       const left = this.#x(this.#moment.from);
       const right = this.#x(this.#moment.to);
       canvas.setPointerCapture(event.pointerId);
@@ -126,12 +126,12 @@ export class Overview {
     });
     canvas.addEventListener("pointermove", (event) => {
       if (!grip || !canvas.hasPointerCapture(event.pointerId)) return;
-      const time = toTime(event.offsetX, 0, this.#run.end, this.#width);
+      const time = toTime(event.offsetX, this.#run.boot, this.#run.end, this.#width);
       const length = this.#moment.to - this.#moment.from;
       if (grip.fixed === undefined) this.#moment.show(time - grip.offset, time - grip.offset + length);
       else this.#moment.show(Math.min(grip.fixed, time), Math.max(grip.fixed, time));
     });
     canvas.addEventListener("pointerup", () => (grip = null));
-    canvas.addEventListener("dblclick", () => this.#moment.show(0, this.#run.end));
+    canvas.addEventListener("dblclick", () => this.#moment.show(this.#run.boot, this.#run.end));
   }
 }

@@ -1,7 +1,7 @@
 // The page: reads its data, and shows it.
 
 import { showAnswer, showFoot } from "hearsay/answer";
-import { countFrom, forgetWidths, toX, widthOf } from "hearsay/axis";
+import { forgetWidths, toX, widthOf } from "hearsay/axis";
 import { Beliefs } from "hearsay/beliefs";
 import { Charts, chartsOfQuestion } from "hearsay/charts";
 import { Console } from "hearsay/console";
@@ -64,7 +64,6 @@ function show(data) {
   box("loading")?.remove();
   // The times of logs are shown as they were written, whatever the browser's time zone.
   if (data.logStart) data.wall = data.logStart + new Date(data.logStart).getTimezoneOffset() * 60000;
-  countFrom(data.origin ?? 0);
   const run = new Run(data);
   if (data.probe) takeIn(run, data.probe);
   const moment = new Moment(run);

@@ -44,7 +44,7 @@ export class Player {
       button("−", "Zoom out (−)", () => moment.zoom(2)),
       button("+", "Zoom in (+)", () => moment.zoom(0.5)),
       button("First fault", "The part around the first fault", () => moment.show(...run.telling())),
-      button("All", "The whole run (0)", () => moment.show(0, run.end)),
+      button("All", "The whole run (0)", () => moment.show(run.boot, run.end)),
     );
     moment.whenChanged(() => this.#tell());
     document.addEventListener("keydown", (event) => this.#press(event));
@@ -94,7 +94,7 @@ export class Player {
       "+": () => moment.zoom(0.5),
       "=": () => moment.zoom(0.5),
       "-": () => moment.zoom(2),
-      0: () => moment.show(0, this.#run.end),
+      0: () => moment.show(this.#run.boot, this.#run.end),
       Home: () => moment.goTo(this.#run.begin),
       End: () => moment.goTo(this.#run.end),
       Escape: () => moment.eyes !== WORLD && moment.see(moment.eyes),

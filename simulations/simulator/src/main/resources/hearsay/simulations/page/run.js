@@ -1,5 +1,6 @@
 // A run, as the page's data has it, with what is asked of it again and again found fast.
-// Times are milliseconds since the world began. A node is its place in `nodes`; WORLD is no node.
+// Times are milliseconds since the scenario's start, so those of the boot are negative.
+// A node is its place in `nodes`; WORLD is no node.
 
 import { PLATFORM_EVENTS } from "hearsay/activities";
 import { CLIENT, Messages } from "hearsay/messages";
@@ -51,6 +52,7 @@ export class Run {
     this.messages = new Messages();
     this.periods = [];
     this.shardCount = 0;
+    this.boot ??= 0;
     this.begin ??= 0;
     this.end ??= 0;
     this.add(data);
@@ -205,7 +207,7 @@ export class Run {
     let at = lastUpTo(rows, time);
     const health = this.states[rows[at]?.[1]]?.health;
     while (at > 0 && this.states[rows[at - 1][1]]?.health === health) at--;
-    return rows[at]?.[0] ?? 0;
+    return rows[at]?.[0] ?? this.boot;
   }
 
   // Who serves which slots at that time: of all masters that run, by their own account, the one with the greatest

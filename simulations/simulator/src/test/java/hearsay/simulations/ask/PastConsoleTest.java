@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -22,7 +21,7 @@ class PastConsoleTest {
                     new TreeMap<>());
 
     private static PastConsole.Result ask(long millis, int port, String line) {
-        Duration moment = ScenarioRun.begin(SCENARIO, 1).plusMillis(millis);
+        Duration moment = Duration.ofMillis(millis);
         return PastConsole.ask(SCENARIO, 1, moment, Optional.of("" + port), line);
     }
 

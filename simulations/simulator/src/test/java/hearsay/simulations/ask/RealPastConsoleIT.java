@@ -19,7 +19,7 @@ class RealPastConsoleIT {
         var program = PreloadedProgram.find(ExternalTools.requireServer("redis-7.2").toString());
         var scenario = RealServers.apply(PastConsoleTest.SCENARIO, List.of(Optional.of(program)));
         var run = ScenarioRun.runRecorded(scenario, 1);
-        var moment = Duration.ofNanos(run.shards().startNanos()).plusMillis(1100);
+        var moment = Duration.ofMillis(1100);
 
         assertThat(
                         PastConsole.ask(scenario, 1, moment, Optional.of("7001"), "GET b")

@@ -16,7 +16,6 @@ import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.tiers.ComputeOnly;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,14 +33,12 @@ class BranchIT {
     private static final Scenario KILL_MASTER =
             ScenarioCatalogue.scenario("kill-master", new TreeMap<>(Map.of("rate", "50")));
 
-    private static final Map<Long, Long> STARTS = new HashMap<>();
-
-    /// The moments are: before the kill, while the master is suspected, during the election, after
-    /// it, and after the old master has returned.
+    /// The moments are: the start, before the kill, while the master is suspected, during the
+    /// election, after it, and after the old master has returned.
     @ParameterizedTest
-    @ValueSource(strings = {"1s", "9900ms", "13500ms", "21500ms", "54s"})
+    @ValueSource(strings = {"0s", "1s", "9900ms", "13500ms", "21500ms", "54s"})
     void histories_are_identical_before_branch_point(String moment) throws Exception {
-        Duration at = logTime(7, moment);
+        Duration at = Quantities.parseDuration(moment);
 
         Branch branch = Branch.of(KILL_MASTER, 7, at, List.of("pause = all masters, for = 4s"));
 
@@ -53,29 +50,20 @@ class BranchIT {
         assertThat(branch.changed().eventLog().entries())
                 .filteredOn(entry -> entry.is("pause"))
                 .first()
-                .extracting(EventLogEntry::nanos)
+                .extracting(entry -> branch.changed().clock().nanos(entry.nanos()))
                 .isEqualTo(at.toNanos());
-    }
-
-    /// Converts a time of the scenario to that of the event log.
-    private static Duration logTime(long seed, String time) {
-        long start =
-                STARTS.computeIfAbsent(
-                        seed,
-                        key -> ScenarioRun.of(KILL_MASTER, seed).service().shards().startNanos());
-        return Quantities.parseDuration(time).plusNanos(start);
     }
 
     private static List<EventLogEntry> entriesBefore(Duration at, RunResult result) {
         return result.eventLog().entries().stream()
-                .takeWhile(entry -> entry.nanos() < at.toNanos())
+                .takeWhile(entry -> result.clock().nanos(entry.nanos()) < at.toNanos())
                 .toList();
     }
 
     @Test
     void branching_from_existing_run_matches_fresh_branch() throws Exception {
         List<String> fault = List.of("pause = 7001, for = 4s");
-        Duration at = logTime(7, "11s");
+        Duration at = Quantities.parseDuration("11s");
 
         Branch branch = Branch.of(ScenarioRun.runRecorded(KILL_MASTER, 7), at, fault);
 
@@ -90,7 +78,7 @@ class BranchIT {
                 Branch.of(
                         KILL_MASTER,
                         3,
-                        logTime(3, "6345ms"),
+                        Quantities.parseDuration("6345ms"),
                         List.of(
                                 "on = votes, pause = the winner, for = 5s",
                                 "drop = all, type = auth-ack, count = 1"));
@@ -111,7 +99,7 @@ class BranchIT {
                 Branch.of(
                         KILL_MASTER,
                         7,
-                        logTime(7, "16s"),
+                        Quantities.parseDuration("16s"),
                         List.of("on = votes, pause = the winner"));
 
         assertThat(branch.changed().injectedFaults()).isEqualTo(branch.original().injectedFaults());
@@ -123,7 +111,7 @@ class BranchIT {
                 Branch.of(
                         KILL_MASTER,
                         7,
-                        logTime(7, "4s"),
+                        Quantities.parseDuration("4s"),
                         List.of(
                                 "send = all, command = CONFIG SET cluster-node-timeout 9000",
                                 "at = 25s, isolate = 7001, for = 8s"));
@@ -140,7 +128,7 @@ class BranchIT {
                         Branch.of(
                                 KILL_MASTER,
                                 1,
-                                logTime(1, "14s"),
+                                Quantities.parseDuration("14s"),
                                 List.of("die = 7000", "pause = 7010", "crash = 7001, for = 5")))
                 .isInstanceOf(InvalidScenarioException.class)
                 .hasMessageContaining("--fault: there is no fault 'die'; expected crash")
@@ -154,8 +142,8 @@ class BranchIT {
         assertThatThrownBy(() ->
                         Branch.of(KILL_MASTER, 1, Duration.ofSeconds(200), List.of("crash = 7000")))
                 .isInstanceOf(InvalidScenarioException.class)
-                .hasMessageMatching(
-                        "--at: 200 s is not within the scenario; with seed 1 it runs from [\\d.]+ s to [\\d.]+ s of the event log");
+                .hasMessage(
+                        "--at: 200 s is not within the scenario; expected a time from 0 s to before its end at 90 s");
     }
 
     static List<FaultChoice> offers() {
@@ -168,7 +156,8 @@ class BranchIT {
         String target = choice.keyword().equals("failover") ? "best replica of slot 0" : "7001";
         String text = choice.format(choice.defaultTarget().isEmpty() ? target : "", Map.of(), "5s");
 
-        Scenario scenario = Branch.scenario(KILL_MASTER, 1, logTime(1, "14s"), List.of(text));
+        Scenario scenario =
+                Branch.scenario(KILL_MASTER, 1, Quantities.parseDuration("14s"), List.of(text));
 
         assertThat(scenario.faults()).hasSize(KILL_MASTER.faults().size() + 1);
         assertThat(scenario.faults().getLast().duration().isPresent())

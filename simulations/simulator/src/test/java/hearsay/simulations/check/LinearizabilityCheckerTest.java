@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import hearsay.client.connection.Reply;
+import hearsay.simulations.eventlog.ScenarioClock;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
@@ -197,7 +198,7 @@ class LinearizabilityCheckerTest {
                        0.001001 s  client 4   GET x → 97                                                  ├───┤      ◀ cannot be linearized
                 """
                         .replaceAll(" +\n", "\n"),
-                assertViolation().timeline().replaceAll(" +\n", "\n"));
+                assertViolation().timeline(ScenarioClock.ZERO).replaceAll(" +\n", "\n"));
     }
 
     @Test

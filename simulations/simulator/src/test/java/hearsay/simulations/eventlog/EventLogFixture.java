@@ -26,17 +26,17 @@ public final class EventLogFixture {
     }
 
     String transcript() {
-        return new EventLogFormatter(eventLog.names()).of(eventLog.entries());
+        return new EventLogFormatter(eventLog).of(eventLog.entries());
     }
 
     String excerpt(long millis, int before, int after) {
-        return new EventLogFormatter(eventLog.names())
+        return new EventLogFormatter(eventLog)
                 .of(Excerpt.around(eventLog.entries(), millis * 1_000_000, before, after));
     }
 
     public String jsonLines() {
         var text = new StringWriter();
-        new JsonLinesWriter(eventLog.names()).write(eventLog.entries(), text);
+        new JsonLinesWriter(eventLog).write(eventLog.entries(), text);
         return text.toString();
     }
 }

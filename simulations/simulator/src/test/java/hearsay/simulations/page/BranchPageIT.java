@@ -35,17 +35,14 @@ class BranchPageIT {
                     ScenarioCatalogue.find(
                             "kill-master", new TreeMap<>(Map.of("rate", "50", "down", "5s")));
             // The failover is over 20 s after the start.
-            long seconds =
-                    Duration.ofNanos(ScenarioRun.of(scenario, 7).service().shards().startNanos())
-                                    .toSeconds()
-                            + 20;
-            Branch branch = Branch.of(scenario, 7, Duration.ofSeconds(seconds), FAULTS);
+
+            Branch branch = Branch.of(scenario, 7, Duration.ofSeconds(20), FAULTS);
             Path file = tempDir.resolve("branch.html");
             new SavedPage(file).write(BranchData.of(branch, FAULTS, "./hearsay sim …"));
             browser.resize(1280, 900);
             browser.open(URI.create(file.toUri().toString()));
 
-            assertThat(browser.text("#comparison")).contains("until 19.", " s the same history");
+            assertThat(browser.text("#comparison")).contains("until 20.000 s the same history");
             assertThat(browser.texts("#pair h2"))
                     .containsExactly("Original run", "With pause = 7001, for = 8s");
             assertThat(browser.texts("#pair .chip"))

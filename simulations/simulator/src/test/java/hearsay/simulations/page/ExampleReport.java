@@ -37,7 +37,7 @@ final class ExampleReport {
                         .nanos();
         try (Browser browser = Browser.start()) {
             browser.emulateScreen(1280, 720, 1.5);
-            browser.open(REPORT.toUri().resolve("#t=%.6f".formatted(electedNanos / 1000 / 1e6)));
+            browser.open(REPORT.toUri().resolve("#t=" + result.clock().formatMicros(electedNanos)));
             browser.awaitText("#cluster .labels", "yes");
             browser.saveWebpScreenshot(SCREENSHOT);
         }

@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -212,7 +211,7 @@ class PictureIT {
     }
 
     private long at(long scenarioMillis) {
-        return run.shards().startNanos() + scenarioMillis * MILLI;
+        return run.clock().toTimer(scenarioMillis * MILLI);
     }
 
     private EventLogEntry first(String type) {
@@ -223,9 +222,7 @@ class PictureIT {
     }
 
     private void openAt(long nanos) {
-        browser.open(
-                URI.create(
-                        file.toUri() + String.format(Locale.ROOT, "#t=%.6f", nanos / 1000 / 1e6)));
+        browser.open(URI.create(file.toUri() + "#t=" + run.clock().formatMicros(nanos)));
         browser.awaitText("#cluster .whose", "actual state");
     }
 

@@ -10,6 +10,7 @@ import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,11 +69,10 @@ class SavedPageIT {
 
     private static long firstEventMillis(String type, RunResult result) {
         return result.eventLog().entries().stream()
-                        .filter(entry -> entry.is(type))
-                        .findFirst()
-                        .orElseThrow()
-                        .nanos()
-                / 1_000_000;
+                .filter(entry -> entry.is(type))
+                .map(entry -> result.clock().millis(entry.nanos()))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
@@ -177,6 +177,25 @@ class SavedPageIT {
         browser.open(uriWith(moment));
         browser.awaitText("#cluster .whose", "The cluster as 7001 sees it");
         assertThat(browser.texts("#beliefs tr.eyes td.fail")).hasSize(1);
+    }
+
+    @Test
+    void link_with_the_time_of_the_event_log_shows_that_event_at_that_time() {
+        String printed = BigDecimal.valueOf(electedMillis(), 3).toPlainString();
+        browser.open(uriWith("#t=" + printed));
+        browser.awaitText("#transport output", printed + " s");
+        browser.type("#events input", "has a majority of votes");
+        browser.awaitText("#events .hint", "1 event");
+        assertThat(browser.texts("#events .line time")).containsExactly(printed + " s");
+        assertThat(browser.text("#cluster .now")).contains(printed + " s", "7003");
+    }
+
+    @Test
+    void link_with_negative_times_shows_the_boot() {
+        browser.open(uriWith("#t=-1.5&from=-2&to=3"));
+        browser.awaitText("#transport output", "-1.500 s");
+        assertThat(browser.executeScript("return document.getElementById('overview').title"))
+                .startsWith("-2.0 s to 3.0 s");
     }
 
     @Test

@@ -273,9 +273,7 @@ class TimelineTest {
                 ScenarioFixture.run(
                                 "world.sentinels.count = 3, lasts = 9s, faults = [{ at = 1s, crash = 7000 }]")
                         .eventLog();
-        assertThat(
-                        new EventLogFormatter(log.names())
-                                .of(log.entries(), entry -> !Excerpt.isNoise(entry)))
+        assertThat(new EventLogFormatter(log).of(log.entries(), entry -> !Excerpt.isNoise(entry)))
                 .containsSubsequence("finds 7000 down", "(SDOWN)", "(ODOWN)", "votes for 263");
     }
 

@@ -91,7 +91,7 @@ class PageSpeed {
         try (var site = new ScenarioSite(run, command, Optional.of(0));
                 Browser browser = Browser.start()) {
             site.warmUp().join();
-            for (int seconds : new int[] {8, 16, 20, 30, 45, 60, 80}) {
+            for (int seconds : new int[] {0, 8, 12, 22, 37, 52}) {
                 browser.open(URI.create(site.address() + "#t=" + seconds));
                 browser.executeScript(
                         "sessionStorage.clicked = performance.timeOrigin + performance.now();"

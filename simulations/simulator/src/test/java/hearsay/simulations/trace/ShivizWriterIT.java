@@ -127,7 +127,7 @@ class ShivizWriterIT {
 
     private String writeLog() {
         var text = new StringBuilder();
-        new ShivizWriter(fixture.eventLog.names()).write(fixture.eventLog.entries(), arrows, text);
+        new ShivizWriter(fixture.eventLog).write(fixture.eventLog.entries(), arrows, text);
         return text.toString();
     }
 

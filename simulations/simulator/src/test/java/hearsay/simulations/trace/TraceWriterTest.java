@@ -167,7 +167,7 @@ class TraceWriterTest {
     /// `args.text`.
     private List<Map<String, String>> events(long untilMillis, String phase) throws Exception {
         var text = new StringWriter();
-        new TraceWriter(fixture.eventLog.names())
+        new TraceWriter(fixture.eventLog)
                 .write(fixture.eventLog.entries(), arrows, untilMillis * 1_000_000, text);
         List<Map<String, String>> events = new ArrayList<>();
         try (var parser = new JsonFactory().createParser(text.toString())) {

@@ -7,6 +7,7 @@ import hearsay.node.port.Log;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventLogFormatter;
 import hearsay.simulations.eventlog.Excerpt;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.group.CommandLines;
 import hearsay.simulations.world.VirtualClock;
@@ -85,7 +86,8 @@ final class TestEventLog {
         private final List<Line> events = List.copyOf(lines);
         private final List<LoggedCommand> kept = commands.recent();
         private final long droppedCount = commands.recentTotal() - kept.size();
-        private final EventLogFormatter formatter = new EventLogFormatter(world.eventLog().names());
+        private final EventLogFormatter formatter =
+                new EventLogFormatter(world.eventLog().names(), ScenarioClock.ZERO);
 
         String text() {
             String heading =
@@ -141,9 +143,11 @@ final class TestEventLog {
             return merged;
         }
 
-        /// The time of a command is rounded down, so it may seem to precede the previous line.
+        /// The time of a command is cut to milliseconds, so those of the test's other lines are
+        /// too. A command may still seem to precede the previous line.
         private void append(List<EventLogEntry> merged, EventLogEntry entry) {
             long nanos = entry.nanos() - startNanos;
+            if (nanos > 0) nanos -= nanos % NANOS_PER_MILLI;
             if (!merged.isEmpty()) nanos = Math.max(nanos, merged.getLast().nanos());
             merged.add(new EventLogEntry(nanos, entry.source(), entry.level(), entry.content()));
         }

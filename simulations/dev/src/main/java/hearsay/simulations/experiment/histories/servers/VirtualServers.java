@@ -159,7 +159,7 @@ public final class VirtualServers implements Servers {
     public String finish() {
         try (World finished = world()) {
             EventLog log = finished.eventLog();
-            return new EventLogFormatter(log.names()).of(log.entries());
+            return new EventLogFormatter(log).of(log.entries());
         } finally {
             world = null;
         }
