@@ -122,13 +122,13 @@ class SavedPageIT {
         browser.open(
                 uriWith(
                         "#t=%.3f"
-                                .formatted((firstEventMillis("suspects", result) - 500) / 1000.0)));
+                                .formatted((firstEventMillis("suspects", result) - 501) / 1000.0)));
         browser.awaitText("#cluster .waiting", "suspects 7000 in 50");
         browser.open(
                 uriWith(
                         "#t=%.3f"
                                 .formatted(
-                                        (firstEventMillis("asks-for-votes", result) - 300)
+                                        (firstEventMillis("asks-for-votes", result) - 301)
                                                 / 1000.0)));
         browser.awaitText("#cluster .waiting", "7003 asks for votes in 30");
     }
