@@ -178,7 +178,9 @@ class SecuredClusterIT {
             var server = Thread.startVirtualThread(() -> serve(site));
             var address = URI.create(site.address());
             var page = HttpRequest.newBuilder(address).build();
-            var eventsRequest = HttpRequest.newBuilder(address.resolve("/events")).build();
+            var eventsRequest =
+                    HttpRequest.newBuilder(address.resolve("/events?" + address.getQuery()))
+                            .build();
             var output = httpClient.send(page, BodyHandlers.ofString()).body();
             try (var lines = httpClient.send(eventsRequest, BodyHandlers.ofLines()).body()) {
                 output += lines.filter(line -> line.startsWith("data:")).findFirst().orElseThrow();

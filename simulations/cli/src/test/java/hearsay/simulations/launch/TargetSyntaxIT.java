@@ -160,9 +160,12 @@ class TargetSyntaxIT {
 
     /// Returns the web page's preview of a partition, which starts with the selected nodes.
     private static String previewOnPage(String target) throws Exception {
-        String query = "before?command=isolate&node=" + URLEncoder.encode(target, UTF_8);
+        String query = "&command=isolate&node=" + URLEncoder.encode(target, UTF_8);
         try (var client = HttpClient.newHttpClient()) {
-            var request = HttpRequest.newBuilder(URI.create(site.address() + query)).build();
+            var request =
+                    HttpRequest.newBuilder(
+                                    URI.create(site.address().replace("/?", "/before?") + query))
+                            .build();
             return client.send(request, HttpResponse.BodyHandlers.ofString()).body();
         }
     }

@@ -223,7 +223,7 @@ class WatchPageIT {
     private static String statesOf(Browser browser, int lane) {
         return browser.executeScript(
 """
-return new Promise(done => new EventSource('/events').addEventListener('more', event => {
+return new Promise(done => new EventSource('/events' + location.search).addEventListener('more', event => {
   event.target.close();
   const rows = JSON.parse(event.data).selves.filter(row => row[1] === %s);
   done([...new Set(rows.map(row => row[2] + ' ' + row[3]))].join());

@@ -33,6 +33,7 @@ public final class PageServer implements AutoCloseable {
 
     private final HttpServer server;
     private final RequestGuard guard;
+    private boolean isPrivate;
 
     /// @param port the port to bind; 0 for any free port; empty for the default port or, if that is
     ///   taken, any free one
@@ -46,14 +47,23 @@ public final class PageServer implements AutoCloseable {
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     }
 
+    /// Requires the token in every request, so that only those who know [#url] can use the page.
+    /// Otherwise every local user can fetch the page, and the token in it.
+    public PageServer requiringToken() {
+        isPrivate = true;
+        return this;
+    }
+
     /// Returns the token that a page must send with state-changing requests.
     public String token() {
         return guard.token();
     }
 
-    /// Returns the server's URL, such as `http://127.0.0.1:8379/`.
+    /// Returns the server's URL, such as `http://127.0.0.1:8379/`, with the token if the page needs
+    /// it.
     public String url() {
-        return "http://127.0.0.1:%s/".formatted(server.getAddress().getPort());
+        return "http://127.0.0.1:%s/%s"
+                .formatted(server.getAddress().getPort(), isPrivate ? "?token=" + token() : "");
     }
 
     /// Registers a handler for read-only requests. The path is a prefix, except that `/` matches
@@ -75,8 +85,7 @@ public final class PageServer implements AutoCloseable {
                 path,
                 exchange -> {
                     try (exchange) {
-                        String rejection =
-                                guard.rejectionReason(exchange.getRequestHeaders(), false);
+                        String rejection = rejectionReason(exchange, false);
                         if (rejection != null) HttpResponse.error(403, rejection).send(exchange);
                         else EventStream.serve(exchange, source);
                     }
@@ -100,7 +109,7 @@ public final class PageServer implements AutoCloseable {
             HttpExchange exchange, String method, boolean exactPath, RequestHandler handler)
             throws IOException {
         boolean isMutating = method.equals("POST");
-        String rejection = guard.rejectionReason(exchange.getRequestHeaders(), isMutating);
+        String rejection = rejectionReason(exchange, isMutating);
         if (rejection != null) return HttpResponse.error(403, rejection);
         String path = exchange.getRequestURI().getPath();
         if (exactPath && !path.equals(exchange.getHttpContext().getPath()))
@@ -119,6 +128,12 @@ public final class PageServer implements AutoCloseable {
         } catch (RuntimeException e) {
             return HttpResponse.error(500, "The server failed: " + e);
         }
+    }
+
+    private @Nullable String rejectionReason(HttpExchange exchange, boolean isMutating) {
+        if (isPrivate && !guard.hasToken(exchange))
+            return "The token is missing or wrong. Open the whole address that the command printed.";
+        return guard.rejectionReason(exchange.getRequestHeaders(), isMutating);
     }
 
     private static String readForm(HttpExchange exchange, boolean hasBody) throws IOException {

@@ -1,11 +1,14 @@
 package hearsay.simulations.web;
 
 import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Accepts only requests from pages that this server has served.
@@ -17,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class RequestGuard {
 
     static final String TOKEN_HEADER = "X-Hearsay-Token";
+    private static final String TOKEN_FIELD = "token=";
 
     private final List<String> hosts;
     private final String token;
@@ -44,6 +48,18 @@ public final class RequestGuard {
         if (providedToken == null || !matchesToken(providedToken))
             return "This page is older than its server: reload it.";
         return null;
+    }
+
+    /// Returns whether a request has the token in its header or in its query. A browser can put no
+    /// header into a navigation or an event stream, and would send a cookie to every other port of
+    /// this machine too.
+    boolean hasToken(HttpExchange exchange) {
+        String header = exchange.getRequestHeaders().getFirst(TOKEN_HEADER);
+        if (header != null) return matchesToken(header);
+        String query = Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), "");
+        return Stream.of(query.split("&", -1))
+                .filter(field -> field.startsWith(TOKEN_FIELD))
+                .anyMatch(field -> matchesToken(field.substring(TOKEN_FIELD.length())));
     }
 
     /// Returns whether a request names this server by a loopback address or as `localhost`.

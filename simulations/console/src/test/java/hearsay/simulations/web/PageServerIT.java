@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -74,6 +75,23 @@ class PageServerIT {
                 .startsWith("HTTP/1.1 200")
                 .endsWith("the page");
         assertThat(post(server.token(), "http://127.0.0.1:PORT")).endsWith("\n\na <b");
+    }
+
+    @Test
+    void a_private_page_reveals_its_token_to_no_other_local_user() throws IOException {
+        server.requiringToken();
+        String request = "GET %s HTTP/1.1\nHost: 127.0.0.1:PORT\nConnection: close\n\n";
+        String query = "?" + URI.create(server.url()).getQuery();
+
+        for (String path : List.of("/", "/events")) {
+            for (String wrong : List.of("", "?token=", "?token=0123"))
+                assertThat(sendRaw(request.formatted(path + wrong)))
+                        .startsWith("HTTP/1.1 403")
+                        .contains("Open the whole address")
+                        .doesNotContain(server.token());
+            assertThat(sendRaw(request.formatted(path + query))).startsWith("HTTP/1.1 200");
+        }
+        assertThat(post(server.token(), "http://127.0.0.1:PORT")).startsWith("HTTP/1.1 200");
     }
 
     @Test

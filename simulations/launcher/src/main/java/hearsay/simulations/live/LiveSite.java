@@ -57,7 +57,7 @@ public final class LiveSite implements AutoCloseable {
         this.view = view;
         this.commands = commands;
         this.probes = probes;
-        server = new PageServer(port);
+        server = new PageServer(port).requiringToken();
         session = begin(state);
         actionRunner = newActionRunner(session);
         var panel = new ClientFaultPanel(view);

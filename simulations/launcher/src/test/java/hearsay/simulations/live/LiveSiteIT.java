@@ -20,8 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -164,16 +162,13 @@ class LiveSiteIT {
             throws IOException, InterruptedException {
         var address = URI.create(site.address());
         HttpClient client = HttpClient.newHttpClient();
-        String page =
-                client.send(
-                                HttpRequest.newBuilder(address).build(),
-                                HttpResponse.BodyHandlers.ofString())
-                        .body();
-        Matcher token = Pattern.compile("\"token\":\"(\\w+)\"").matcher(page);
-        assertThat(token.find()).isTrue();
+        HttpRequest withoutToken = HttpRequest.newBuilder(address.resolve("/")).build();
+        assertThat(client.send(withoutToken, HttpResponse.BodyHandlers.ofString()).statusCode())
+                .as("the page, for another local user")
+                .isEqualTo(403);
         HttpRequest request =
                 HttpRequest.newBuilder(address.resolve("/do"))
-                        .header("X-Hearsay-Token", token.group(1))
+                        .header("X-Hearsay-Token", address.getQuery().replace("token=", ""))
                         .POST(HttpRequest.BodyPublishers.ofString("command=restart&node=7000"))
                         .build();
         return client.sendAsync(request, HttpResponse.BodyHandlers.ofString());

@@ -13,11 +13,11 @@ const SHOWN = 60000;
 const LONGEST_SHOWN = 600000;
 
 const ENDED = "The cluster was stopped. This is what happened until then. Launch another one in the same directory, and it appears here.";
-const LOST = "The page's server does not answer: was ./hearsay watch stopped? This is what happened until then.";
+const LOST = "The page's server does not answer: was ./hearsay watch stopped? A new one prints a new address. This is what happened until then.";
 
 // Calls `begin` with all that is known, and then `more` with what is new.
 export function listen(begin, more, notice) {
-  const news = new EventSource("/events");
+  const news = new EventSource(`/events${location.search}`);
   let has = false;
   let isLost = false;
   news.addEventListener("more", (event) => {

@@ -12,7 +12,7 @@ export class Server {
 
   // Asks, and changes nothing.
   async get(path, fields) {
-    return this.#ask(`${path}?${new URLSearchParams(fields)}`, {});
+    return this.#ask(`${path}?${new URLSearchParams(fields)}`, { headers: { "X-Hearsay-Token": this.token } });
   }
 
   async #ask(path, how) {
