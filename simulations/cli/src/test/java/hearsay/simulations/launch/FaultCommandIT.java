@@ -25,7 +25,7 @@ class FaultCommandIT {
 
     @AfterEach
     void stopNodes() {
-        run("down");
+        run("down --purge");
     }
 
     @Test

@@ -3,6 +3,7 @@ package hearsay.simulations.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.host.FreePorts;
+import hearsay.simulations.program.RespConnection;
 import hearsay.tiers.Eventually;
 import hearsay.tiers.Soak;
 import java.io.IOException;
@@ -118,8 +119,9 @@ class MultiHostLaunchIT {
     @AfterAll
     void stopCluster() throws Exception {
         try (commands) {
-            assertThat(shell.types("down"))
-                    .isEqualTo("All 12 nodes on 3 hosts have stopped.\nexit 0");
+            assertThat(shell.types("down --purge"))
+                    .isEqualTo(
+                            "All 12 nodes on 3 hosts have stopped, and the data is deleted.\nexit 0");
         }
     }
 
@@ -141,6 +143,34 @@ class MultiHostLaunchIT {
         assertThat(shell.types("kill machine b")).contains("Killed ").endsWith("exit 0");
         awaitNoMasterOn("b");
         assertThat(shell.types("restart machine b --timeout 300")).endsWith("exit 0");
+    }
+
+    /// The master of the key is dead when `down` begins, so only its replica has the key.
+    @Test
+    void down_keeps_the_data_and_up_brings_it_back() throws IOException {
+        String master =
+                findAll("(?m) ([0-9]+) +[0-9]+ +master +0-", shell.types("status")).getFirst();
+        assertThat(callOwnerOfSlotZero("SET", "{06S}", "kept")).isEqualTo("OK");
+        assertThat(shell.types("wait replicated")).endsWith("exit 0");
+        assertThat(shell.types("kill " + master)).endsWith("exit 0");
+
+        assertThat(shell.types("down")).contains("the data stays there").endsWith("exit 0");
+        assertThat(shell.types("up --on hosts --masters 3"))
+                .contains("up --on hosts", "down --purge --on hosts")
+                .endsWith("exit 1");
+        assertThat(shell.types("up --on hosts --timeout 300")).endsWith("exit 0");
+        assertThat(callOwnerOfSlotZero("GETDEL", "{06S}")).isEqualTo("kept");
+    }
+
+    private String callOwnerOfSlotZero(String... command) throws IOException {
+        String[] row =
+                findAll("(?m)^([abc] +[0-9]+) +[0-9]+ +master +0-", shell.types("status"))
+                        .getFirst()
+                        .split(" +", -1);
+        String address = ADDRESSES.get(HOSTS.indexOf(row[0]));
+        try (var node = RespConnection.to(address, Integer.parseInt(row[1]), 60_000)) {
+            return node.call(command);
+        }
     }
 
     /// Losing the machine kills its agent and its nodes. The restarted agent starts the nodes
@@ -274,7 +304,7 @@ class MultiHostLaunchIT {
         commands.awaitText("page", "Ctrl-C stops the page");
         String address = findAll("(http://\\S+)", commands.output("page")).getFirst();
         var page = HttpRequest.newBuilder(URI.create(address)).build();
-        var events = HttpRequest.newBuilder(URI.create(address + "events")).build();
+        var events = HttpRequest.newBuilder(URI.create(address.replace("/?", "/events?"))).build();
         try (var httpClient = HttpClient.newHttpClient()) {
             // The title lists the agents that have answered so far.
             Eventually.holds(() ->

@@ -101,7 +101,7 @@ class ScriptingIT {
                     .withMessageStartingWith("READONLY");
         }
         run("wait healthy").assertSuccess();
-        run("down --keep-data").assertSuccess();
+        run("down").assertSuccess();
         assertThat(run("up").assertSuccess().query("/primary/masterPort")).isEqualTo(first + 1);
 
         run("kill master of slot 0").assertSuccess();

@@ -88,19 +88,19 @@ class UpIT {
         Path currentDir = originalDir;
         try {
             call(port, "SET", "{a}", "1");
-            assertThat(run("down", originalDir, "--keep-data"))
-                    .contains("the data stays in")
-                    .endsWith("exit 0");
+            assertThat(run("down", originalDir)).contains("the data stays in").endsWith("exit 0");
             assertThat(run("up", originalDir)).contains("Starting the 3 nodes").endsWith("exit 0");
             assertThat(call(port + 2, "GET", "{a}")).isEqualTo("1");
 
-            assertThat(run("down", originalDir, "--keep-data")).endsWith("exit 0");
+            assertThat(run("down", originalDir)).endsWith("exit 0");
             currentDir = Files.move(originalDir, movedDir);
             assertThat(run("up", movedDir)).contains("Starting the 3 nodes").endsWith("exit 0");
             assertThat(call(port + 2, "GET", "{a}")).isEqualTo("1");
             assertThat(originalDir).doesNotExist();
         } finally {
-            assertThat(run("down", currentDir)).contains("the data is deleted").endsWith("exit 0");
+            assertThat(run("down", currentDir, "--purge"))
+                    .contains("the data is deleted")
+                    .endsWith("exit 0");
         }
     }
 

@@ -5,6 +5,7 @@ import hearsay.simulations.launch.ClusterCommandRunner;
 import hearsay.simulations.machines.AgentRequest;
 import hearsay.simulations.machines.AgentRequest.NodeReport;
 import hearsay.simulations.machines.HostedCluster;
+import hearsay.simulations.process.ClusterPhase;
 import hearsay.simulations.process.LaunchedMember;
 import hearsay.simulations.process.StateFile;
 import java.io.IOException;
@@ -18,8 +19,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Restarts a machine's nodes when its agent starts after the machine was down. Nodes that were
-/// removed in the meantime are not restarted. If the whole cluster was shut down, the nodes' files
-/// are moved aside, so that no command mistakes them for part of the next cluster.
+/// removed in the meantime are not restarted, nor are those that `down` has stopped. If the whole
+/// cluster was deleted, the nodes' files are moved aside, so that no command mistakes them for part
+/// of the next cluster.
 ///
 /// @param directory the nodes' directory
 /// @param others the other hosts that are running
@@ -40,6 +42,7 @@ record NodeRejoiner(Path directory, List<KnownHost> others, AgentClient agentCli
                 }
                 nodes = adoptNodeList(nodeList.get(), nodes, out);
             }
+            if (ClusterPhase.of(directory) != ClusterPhase.UP) return;
             List<String> stoppedPorts =
                     nodes.stream()
                             .filter(member -> member.process().isEmpty())
@@ -61,8 +64,7 @@ record NodeRejoiner(Path directory, List<KnownHost> others, AgentClient agentCli
     /// Moves the nodes' directory aside, after stopping any nodes that kept running without their
     /// agent.
     private void archive(PrintWriter out) throws IOException {
-        var unused =
-                ClusterCommandRunner.forDirectory(directory).run(List.of("down", "--keep-data"));
+        var unused = ClusterCommandRunner.forDirectory(directory).run(List.of("stop"));
         int number = 1;
         while (Files.exists(archivePath(number))) number++;
         Files.move(directory, archivePath(number));

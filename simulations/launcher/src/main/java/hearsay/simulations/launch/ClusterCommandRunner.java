@@ -49,6 +49,7 @@ public record ClusterCommandRunner(List<String> clusterOptions) {
             case "cluster fix" -> new FixCommand();
             case "cluster add" -> new AddCommand().withoutTable();
             case "cluster remove" -> new RemoveCommand();
+            case "stop" -> new StopNodesCommand();
             case "take" -> new RegisterNodeCommand();
             case "drop" -> new DropCommand();
             default -> throw new IllegalArgumentException("no such command: " + name);

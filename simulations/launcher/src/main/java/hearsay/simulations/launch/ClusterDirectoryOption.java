@@ -19,6 +19,8 @@ import picocli.CommandLine.Option;
 /// The `--dir` option, which names the cluster's directory, and access to the state stored there.
 class ClusterDirectoryOption {
 
+    static final String LOCK_FILE = "hearsay.lock";
+
     private static final Path DEFAULT_DIR = Path.of(".hearsay");
 
     @Option(
@@ -90,7 +92,7 @@ class ClusterDirectoryOption {
         try {
             Files.createDirectories(directory());
             return FileChannel.open(
-                    directory().resolve("hearsay.lock"),
+                    directory().resolve(LOCK_FILE),
                     StandardOpenOption.CREATE,
                     StandardOpenOption.WRITE);
         } catch (FileSystemException e) {

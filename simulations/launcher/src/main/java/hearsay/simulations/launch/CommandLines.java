@@ -177,6 +177,9 @@ public final class CommandLines {
             err.println(messageOf(error));
             Optional<String> hint = hintForOption(error);
             if (hint.isPresent()) err.println("Did you mean: " + hint.get());
+            else if (command.getCommand() instanceof DownCommand
+                    && List.of(arguments).contains("--keep-data"))
+                err.println("Leave it out: down keeps the data, and only down --purge deletes it.");
             else if (!UnmatchedArgumentException.printSuggestions(error, err))
                 err.println(name + " --help lists the options.");
         }

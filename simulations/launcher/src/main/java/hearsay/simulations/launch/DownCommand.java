@@ -8,22 +8,17 @@ import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.machines.HostedCluster;
-import hearsay.simulations.process.AccessFile;
-import hearsay.simulations.process.ClusterCertificates;
-import hearsay.simulations.process.FailoverBaseline;
+import hearsay.simulations.process.ClusterPhase;
 import hearsay.simulations.process.FaultLedger;
 import hearsay.simulations.process.LaunchRegistry;
 import hearsay.simulations.process.LaunchedMember;
 import hearsay.simulations.process.NodeTerminator;
-import hearsay.simulations.process.PendingLaunch;
-import hearsay.simulations.process.PrimaryProcess;
 import hearsay.simulations.process.PrivateNetwork;
 import hearsay.simulations.process.ProcessDirectory;
 import hearsay.simulations.process.StateFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.channels.FileLock;
-import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,14 +33,14 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// `hearsay down`: stops every node and deletes the cluster's state.
+/// `hearsay down`: stops every node, and keeps the data.
 @Command(
         name = "down",
         mixinStandardHelpOptions = true,
         description =
-                "Stops every node, gracefully if possible, and removes the files of the cluster except"
-                        + " the logs. At a terminal it asks before it deletes data.",
-        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} down --keep-data"})
+                "Makes every node save its data and exit, however long that takes. The next up brings"
+                        + " the data back. A cluster without data leaves only its logs.",
+        footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} down --purge"})
 public final class DownCommand implements Callable<Integer> {
 
     private static final int TIMEOUT_SECONDS = 120;
@@ -57,15 +52,12 @@ public final class DownCommand implements Callable<Integer> {
     @Mixin JsonOption jsonOption = new JsonOption();
     @Mixin private LaunchedCluster cluster = new LaunchedCluster();
 
-    @Option(names = "--purge", description = "Removes the logs too.")
+    @Option(
+            names = "--purge",
+            description = "Deletes the data and the logs. At a terminal it asks first.")
     private boolean purge;
 
-    @Option(
-            names = "--keep-data",
-            description = "Keeps all files, so that 'up' can resume the cluster.")
-    private boolean keepData;
-
-    @Option(names = "--yes", description = "Deletes data without asking.")
+    @Option(names = "--yes", description = "Does not ask before --purge.")
     private boolean assumeYes;
 
     /// Used to clean up an interrupted multi-machine launch.
@@ -80,64 +72,73 @@ public final class DownCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         PrintWriter out = spec.commandLine().getOut();
-        if (purge && keepData)
-            throw CommandFailedException.usage("Choose one of --purge and --keep-data.");
         if (StateFile.read(cluster.directory()).isEmpty() && cluster.hostedCluster().isEmpty()) {
-            if (stopAbandonedNodes(out)) return 0;
-            removeNetworkWithoutNodes(out);
+            restoreStateFile();
+            if (StateFile.read(cluster.directory()).isEmpty() && downWithoutState(out)) return 0;
         }
         StateFile state = cluster.state();
         JsonReport.put(out, "stopped", List.of());
         unmatchedFaults = findUnmatchedFaults();
-        if (cluster.hostedCluster().isPresent())
-            return downOnHosts(cluster.hostedCluster().get(), state, out);
-        // Heal first, because a master waits for its replicas when it shuts down.
-        PrivateNetwork.of(cluster.directory()).ifPresent(PrivateNetwork::heal);
-        if (keepData) {
-            stopKeepingData(state, out);
-            reportStopped(state, out);
-            return 0;
-        }
-        boolean hasData = hasData(state);
-        if (hasData && !assumeYes && ConfirmationPrompt.isInteractive()) {
-            out.println(
-                    "Their data in "
-                            + cluster.displayPath()
-                            + " is deleted; --keep-data keeps it.");
-            if (!ConfirmationPrompt.confirm(out, "Stop the nodes and delete it?"))
-                return CommandFailedException.FAILED;
-        }
-        try (FileLock lock = acquireLock()) {
-            assert lock.isValid();
-            // Read the state again: the command that held the lock may have started nodes.
-            state = cluster.state();
-            PrimaryProcess.deleteFrom(cluster.directory(), purge);
-            new NodeTerminator(cluster.directory(), out).stop(state.members());
-            for (LaunchedMember member : state.members())
-                new ProcessDirectory(member.directory(cluster.directory())).clear(purge);
-            PrivateNetwork.deleteFrom(cluster.directory());
-            StateFile.delete(cluster.directory());
-            FailoverBaseline.delete(cluster.directory());
-            cluster.view().journal().delete();
-            new FaultLedger(cluster.directory()).delete();
-            AccessFile.delete(cluster.directory());
-            PendingLaunch.setServerProgram(cluster.directory(), Optional.empty());
-            ClusterCertificates.delete(cluster.directory());
-            deleteAkkaAuthority();
-            for (String file : List.of(HostedCluster.NODE_LIST_FILE, HostedCluster.IDENTITY_FILE))
-                Files.deleteIfExists(cluster.directory().resolve(file));
-            Files.deleteIfExists(cluster.directory().resolve("hearsay.lock"));
-        }
-        deleteIfEmpty(cluster.directory());
-        reportStopped(state, out);
-        out.println(
-                purge || !Files.exists(cluster.directory())
-                        ? describeStop(state) + "."
-                        : (hasData
-                                        ? "%s, and the data is deleted; the logs are in %s."
-                                        : "%s; the logs are in %s.")
-                                .formatted(describeStop(state), cluster.displayPath()));
+        if (purge && !confirmPurge(out)) return CommandFailedException.FAILED;
+        Optional<HostedCluster> hosts = cluster.hostedCluster();
+        if (hosts.isPresent()) downOnHosts(hosts.get(), state, out);
+        else downLocally(out);
         return 0;
+    }
+
+    private boolean confirmPurge(PrintWriter out) throws IOException {
+        if (assumeYes || !ConfirmationPrompt.isInteractive()) return true;
+        String place =
+                cluster.hostedCluster().isPresent()
+                        ? "on all hosts"
+                        : "in " + cluster.displayPath();
+        return ConfirmationPrompt.confirm(
+                out, "Delete the cluster %s, with its data?".formatted(place));
+    }
+
+    private void downLocally(PrintWriter out) throws IOException, InterruptedException {
+        var stopper = new ClusterStopper(cluster, out);
+        StateFile state;
+        boolean isPurged;
+        boolean keepsFiles = false;
+        try (FileLock _ = acquireLock()) {
+            // The command that held the lock may have started nodes.
+            state = cluster.state();
+            ClusterPhase phase = ClusterPhase.of(cluster.directory());
+            isPurged = purge || phase == ClusterPhase.PURGING;
+            if (!isPurged) {
+                boolean haveAllSaved = stopper.stop(state);
+                keepsFiles =
+                        stopper.hasData(state)
+                                || (!haveAllSaved && phase != ClusterPhase.LAUNCHING);
+            }
+            if (!keepsFiles) stopper.purge(state.members(), purge);
+        }
+        reportStopped(state, keepsFiles, out);
+        if (keepsFiles) {
+            out.printf(
+                    "%s; %s in %s.%n",
+                    describeStop(state),
+                    stopper.hasData(state)
+                            ? "the data stays"
+                            : "no data was saved, and the files stay",
+                    cluster.displayPath());
+            printNextSteps(out);
+            return;
+        }
+        stopper.deleteDirectory();
+        out.printf(
+                "%s%s.%s%n",
+                describeStop(state),
+                isPurged ? ", and the data is deleted" : "; there was no data to keep",
+                purge || !Files.exists(cluster.directory())
+                        ? ""
+                        : " The logs are in %s.".formatted(cluster.displayPath()));
+    }
+
+    private void printNextSteps(PrintWriter out) {
+        out.println("Resume it:   " + ProgramName.NAME + " up" + cluster.dirOption());
+        out.println("Delete it:   " + ProgramName.NAME + " down --purge" + cluster.dirOption());
     }
 
     private static String describeStop(StateFile state) {
@@ -150,7 +151,7 @@ public final class DownCommand implements Callable<Integer> {
         return new FaultLedger(cluster.directory()).unmatched();
     }
 
-    private void reportStopped(StateFile state, PrintWriter out) {
+    private void reportStopped(StateFile state, boolean isDataKept, PrintWriter out) {
         JsonReport.put(out, "unmatchedFaults", List.of());
         for (var fault : unmatchedFaults) {
             out.println("Fault %s never matched: %s".formatted(fault.id(), fault.text()));
@@ -160,7 +161,7 @@ public final class DownCommand implements Callable<Integer> {
                     new JsonObject().put("id", fault.id()).put("text", fault.text()));
         }
         JsonReport.put(out, "stopped", state.members().stream().map(LaunchedMember::port).toList());
-        JsonReport.put(out, "dataKept", keepData);
+        JsonReport.put(out, "dataKept", isDataKept);
     }
 
     private FileLock acquireLock() throws IOException, InterruptedException {
@@ -176,29 +177,53 @@ public final class DownCommand implements Callable<Integer> {
         }
     }
 
-    private int downOnHosts(HostedCluster hostedCluster, StateFile state, PrintWriter out)
+    private void downOnHosts(HostedCluster hosts, StateFile state, PrintWriter out)
             throws IOException {
-        if (!keepData && !assumeYes && ConfirmationPrompt.isInteractive()) {
-            out.println("Their data is deleted; --keep-data keeps it.");
-            if (!ConfirmationPrompt.confirm(out, "Stop the nodes on all hosts and delete it?"))
-                return CommandFailedException.FAILED;
-        }
-        String flag = keepData ? "--keep-data" : purge ? "--purge" : "--yes";
-        Map<String, List<String>> argsByHost = new TreeMap<>();
+        Map<String, List<String>> purgeByHost = new TreeMap<>();
         for (LaunchedMember member : state.members())
-            argsByHost.put(member.machine(), List.of("down", flag));
-        hostedCluster.agents().run(argsByHost, TIMEOUT_SECONDS);
-        hostedCluster.journal().delete();
-        reportStopped(state, out);
-        out.println(
-                "All %s nodes on %s hosts have stopped%s."
-                        .formatted(
-                                state.members().size(),
-                                argsByHost.size(),
-                                keepData ? "; their data stays there" : ""));
-        if (keepData)
-            out.println("Resume it: " + ProgramName.NAME + " restart all" + cluster.dirOption());
-        return 0;
+            purgeByHost.put(member.machine(), List.of("down", "--purge", "--yes"));
+        if (purge) {
+            var _ = hosts.agents().run(purgeByHost, TIMEOUT_SECONDS);
+            hosts.journal().delete();
+        } else {
+            new MultiHostRestart(cluster, out).stop(state);
+        }
+        reportStopped(state, !purge, out);
+        out.printf(
+                "All %s nodes on %s hosts have stopped%s.%n",
+                state.members().size(),
+                purgeByHost.size(),
+                purge ? ", and the data is deleted" : "; the data stays there");
+        if (!purge) printNextSteps(out);
+    }
+
+    /// Lets running nodes save if only the state file has been deleted.
+    private void restoreStateFile() {
+        Path directory = cluster.directory();
+        LaunchRegistry.runningStateOf(directory)
+                .filter(state ->
+                        state.members().stream()
+                                .anyMatch(member -> Files.isDirectory(member.directory(directory))))
+                .ifPresent(state -> state.write(directory));
+    }
+
+    /// Cleans up in a directory without a state file, and returns whether that completes the
+    /// command.
+    private boolean downWithoutState(PrintWriter out) throws IOException, InterruptedException {
+        if (stopAbandonedNodes(out)) return true;
+        removeNetworkWithoutNodes(out);
+        if (!purge || ProcessDirectory.findIn(cluster.directory()).isEmpty()) return false;
+        if (!confirmPurge(out)) return false;
+        var stopper = new ClusterStopper(cluster, out);
+        try (FileLock _ = cluster.lock()) {
+            stopper.purge(
+                    StateFile.read(cluster.directory()).map(StateFile::members).orElse(List.of()),
+                    true);
+        }
+        stopper.deleteDirectory();
+        reportStopped(new StateFile(false, List.of(), List.of()), false, out);
+        out.printf("No node was running. The files in %s are deleted.%n", cluster.displayPath());
+        return true;
     }
 
     /// Kills the nodes of a launch whose directory was deleted, and returns whether it had any.
@@ -216,7 +241,7 @@ public final class DownCommand implements Callable<Integer> {
             NodeTerminator.kill(member);
         LaunchRegistry.remove(cluster.directory());
         var state = new StateFile(false, List.of(), members);
-        reportStopped(state, out);
+        reportStopped(state, false, out);
         out.printf("%s. The files in %s were gone.%n", describeStop(state), cluster.displayPath());
         return true;
     }
@@ -226,44 +251,5 @@ public final class DownCommand implements Callable<Integer> {
         if (PrivateNetwork.of(cluster.directory()).isEmpty()) return;
         PrivateNetwork.deleteFrom(cluster.directory());
         out.println("Removed the network that a failed launch left behind.");
-    }
-
-    private boolean hasData(StateFile state) {
-        return state.members().stream()
-                .anyMatch(member ->
-                        new ProcessDirectory(member.directory(cluster.directory())).hasData());
-    }
-
-    private void stopKeepingData(StateFile state, PrintWriter out)
-            throws IOException, InterruptedException {
-        try (FileLock lock = cluster.lock()) {
-            assert lock.isValid();
-            // The managed primary would take the shutdown for a failure, and promote a replica.
-            Optional<PrimaryProcess> primary = PrimaryProcess.of(cluster.directory());
-            if (primary.isPresent()) primary.get().stop();
-            new NodeTerminator(cluster.directory(), out).keepingData().stop(state.members());
-            new FaultLedger(cluster.directory()).delete();
-            PrivateNetwork.of(cluster.directory()).ifPresent(PrivateNetwork::stop);
-        }
-        out.println(
-                "%s; the data stays in %s.".formatted(describeStop(state), cluster.displayPath()));
-        out.println("Resume it: " + ProgramName.NAME + " up" + cluster.dirOption());
-    }
-
-    private void deleteAkkaAuthority() throws IOException {
-        Path directory = cluster.directory().resolve(ClusterCertificates.AKKA_AUTHORITY);
-        // Only an authority that Hearsay has used has this file.
-        if (!Files.exists(directory.resolve("ca.lock"))) return;
-        for (String name : List.of("ca.crt", "ca.key", "ca.lock", "member.pem"))
-            Files.deleteIfExists(directory.resolve(name));
-        deleteIfEmpty(directory);
-    }
-
-    private static void deleteIfEmpty(Path directory) throws IOException {
-        try {
-            Files.deleteIfExists(directory);
-        } catch (DirectoryNotEmptyException e) {
-            // The directory still holds logs or someone else's files.
-        }
     }
 }

@@ -38,7 +38,7 @@ public final class HelpPage {
         Test protocol behaviour:    %1$s check protocol election
 
         Launch    up          Launches a cluster, a Sentinel group or a managed primary, or resumes one
-                  down        Stops every node and deletes the data, unless --keep-data is given
+                  down        Stops every node and keeps the data; --purge deletes it.
                   node        Runs one node with redis-server's command line; sentinel runs a Sentinel
         Inspect   status      Shows every node: role, slots, health
                   wait        Waits until the cluster is healthy, has replicated, or has failed over

@@ -6,6 +6,7 @@ import hearsay.simulations.machines.AgentOperations;
 import hearsay.simulations.machines.Machine;
 import hearsay.simulations.process.ClusterOverview;
 import hearsay.simulations.process.ClusterOverview.Row;
+import hearsay.simulations.process.WaitProgress;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,8 +17,6 @@ import java.util.Map;
 /// Gracefully takes a machine out of a cluster: its masters fail over to replicas on other
 /// machines, then its nodes stop and keep their data.
 public final class HostDrainer {
-
-    private static final int STOP_TIMEOUT_SECONDS = 120;
 
     private final LaunchedCluster cluster = LaunchedCluster.onHosts();
     private final AgentOperations agents = cluster.hostedCluster().orElseThrow().agents();
@@ -51,7 +50,9 @@ public final class HostDrainer {
         var commands = new ClusterCommandRunner(cluster.options());
         for (int successor : chooseSuccessors(hostRows, overview).values())
             out.println(commands.run(List.of("failover", Integer.toString(successor))));
-        var unused = agents.run(Map.of(host, List.of("down", "--keep-data")), STOP_TIMEOUT_SECONDS);
+        try (var _ = new WaitProgress(out, () -> "Waiting for the nodes to save and exit")) {
+            var _ = agents.run(Map.of(host, List.of("stop")), StopNodesCommand.TIMEOUT_SECONDS);
+        }
         out.println(
                 "The %s nodes on host %s have stopped, and their data is kept. To start them again: %s restart machine %s%s"
                         .formatted(

@@ -46,6 +46,9 @@ public final class LaunchPlan {
     int timeoutSeconds = 60;
     Runnable whileStarting = () -> {};
     int peerPortOffset;
+    int requestedPort = 7000;
+    Optional<Integer> sentinelPort = Optional.empty();
+    boolean hasSavePoints;
     int quorum;
     String masterName = SentinelProcesses.MASTER_NAME;
     int parallelSyncs = 1;
@@ -53,8 +56,6 @@ public final class LaunchPlan {
     OldConnections oldConnections = OldConnections.CLOSE;
 
     private final Optional<LikeOption> original;
-    private int requestedPort = 7000;
-    private Optional<Integer> sentinelPort = Optional.empty();
     private @Nullable ClusterPlan nodes;
 
     /// Leaves the node timeout of a cluster to the directives.
@@ -196,6 +197,18 @@ public final class LaunchPlan {
                 .computeIfAbsent(port, key -> new ArrayList<>())
                 .add(List.of(name, value.toString()));
         return this;
+    }
+
+    /// Returns the directives that precede the common ones in each node's file, by port.
+    Map<Integer, List<List<String>>> leadingDirectives() {
+        Map<Integer, List<List<String>>> byPort = new TreeMap<>();
+        for (PlannedNode node : nodes().nodes()) {
+            List<List<String>> lines = new ArrayList<>();
+            if (!hasSavePoints) lines.add(LaunchDefaults.NO_SAVE_POINTS);
+            lines.addAll(directivesByPort.getOrDefault(node.port(), List.of()));
+            byPort.put(node.port(), lines);
+        }
+        return byPort;
     }
 
     /// Returns the nodes. The first call chooses their ports.

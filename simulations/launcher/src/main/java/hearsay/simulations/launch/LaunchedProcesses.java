@@ -4,7 +4,9 @@ import hearsay.node.version.ServerVersion;
 import hearsay.simulations.belief.ProcessCondition;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.process.DirectiveCheck;
 import hearsay.simulations.process.LaunchedMember;
+import hearsay.simulations.process.NodeShutdown;
 import hearsay.simulations.process.NodeTerminator;
 import hearsay.simulations.process.PartitionManager;
 import hearsay.simulations.process.ProcessDirectory;
@@ -35,6 +37,9 @@ final class LaunchedProcesses implements Processes {
 
     /// The directives for each node's next start. A running node could still rewrite its file.
     private final Map<Integer, List<FileLine>> changes = new ConcurrentHashMap<>();
+
+    /// The lines that have been checked. All real nodes of a cluster run the same program.
+    private final Set<String> acceptedByRealServer = ConcurrentHashMap.newKeySet();
 
     LaunchedProcesses(ProcessTestbed testbed, ProcessTestbed.Completion completion) {
         this.testbed = testbed;
@@ -95,14 +100,20 @@ final class LaunchedProcesses implements Processes {
     @Override
     public void shutDown(List<Integer> ports) {
         try {
-            new NodeTerminator(testbed.cluster().directory(), testbed.out())
-                    .keepingData()
+            var cluster = testbed.cluster();
+            new NodeShutdown(
+                            cluster.directory(),
+                            cluster.state(),
+                            NodeShutdown.Saving.AS_CONFIGURED,
+                            testbed.out())
                     .stop(
                             ports.stream()
                                     .flatMap(port -> nodesInProcessOf(port).stream())
                                     .distinct()
                                     .toList());
             for (int port : ports) record(port, ProcessCondition.DOWN);
+        } catch (IOException e) {
+            throw CommandFailedException.ofIo(e);
         } catch (InterruptedException e) {
             throw CommandFailedException.interrupted();
         }
@@ -161,6 +172,7 @@ final class LaunchedProcesses implements Processes {
                     "On several machines, only %s restart takes --redis-conf."
                             .formatted(ProgramName.NAME));
         if (member.kind().isHearsay()) requireAccepted(port, lines);
+        else requireAcceptedByRealServer(port, lines);
         changes.put(port, lines);
     }
 
@@ -178,6 +190,19 @@ final class LaunchedProcesses implements Processes {
                                 "%s runs %s, which refuses %s: %s"
                                         .formatted(port, version.id(), line.name(), reason));
                     });
+    }
+
+    private void requireAcceptedByRealServer(int port, List<FileLine> lines) {
+        for (FileLine line : lines) {
+            if (acceptedByRealServer.contains(line.text())) continue;
+            Optional<String> refusal =
+                    DirectiveCheck.findRefusal(testbed.cluster().directory(), line.text());
+            if (refusal.isPresent())
+                throw CommandFailedException.usage(
+                        "%s runs a real server, which refuses %s: %s"
+                                .formatted(port, line.name(), refusal.get()));
+            acceptedByRealServer.add(line.text());
+        }
     }
 
     private void applyChanges(int port) {

@@ -41,10 +41,8 @@ record LocalNodeAdder(Path directory, StateFile state, LaunchedMember template)
     public LaunchedMember start(int port) {
         String host = prepare(port);
         var member = new LaunchedMember(host, port, template.kind(), 0, 0);
-        LaunchedMember added =
-                PendingLaunch.restart(directory, List.of(member), state.jvmOptions()).getFirst();
-        state.withAdded(added).write(directory);
-        return added;
+        return PendingLaunch.restart(directory, state.withAdded(member), List.of(member))
+                .getFirst();
     }
 
     /// @return the address for the new node to listen on

@@ -132,7 +132,8 @@ record MultiHostLaunch(
             var unused =
                     hosts.agents()
                             .run(
-                                    forAllMachines(List.of("down", "--yes", "--interrupt")),
+                                    forAllMachines(
+                                            List.of("down", "--purge", "--yes", "--interrupt")),
                                     STOP_TIMEOUT_SECONDS);
         } catch (CommandFailedException e) {
             out.println(e.text());

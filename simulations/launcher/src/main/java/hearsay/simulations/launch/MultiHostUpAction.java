@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// `hearsay up --on hosts`: launches a cluster across all machines that run an agent.
@@ -35,6 +36,7 @@ final class MultiHostUpAction {
     /// @param heapOptions heap options for each JVM; empty to let it grow to its share of the
     ///   machine's memory
     void run(
+            LaunchOptions options,
             Optional<NodeAccess> launcherAccess,
             boolean tls,
             List<String> heapOptions,
@@ -57,6 +59,7 @@ final class MultiHostUpAction {
             if (tls) files.createCertificates();
             launch.launch(files, out);
         }
+        hosts.writeToAllMachines(Map.of(HostedCluster.OPTIONS_FILE, options.format()));
         printSummary(generatedPassword, placement);
     }
 
@@ -67,7 +70,7 @@ final class MultiHostUpAction {
                 There is a cluster on the hosts already, on ports %s to %s.
                   %3$s status --on hosts        shows its nodes
                   %3$s restart all --on hosts   starts them again
-                  %3$s down --on hosts          stops and deletes it\
+                  %3$s down --on hosts          stops it, and keeps its data\
                 """
                         .formatted(
                                 members.getFirst().port(),

@@ -6,17 +6,22 @@ import hearsay.simulations.process.ClusterFormation;
 import hearsay.simulations.process.LaunchedMember;
 import hearsay.simulations.process.PendingLaunch;
 import hearsay.simulations.process.ProcessDirectory;
-import hearsay.simulations.process.StateFile;
+import hearsay.simulations.process.SavedRoles;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// Restarts nodes in their directories, with their data, and waits until they answer.
+/// Restarts nodes in their directories, with their data, and waits until they answer. Replicas
+/// start only when the masters have loaded their data, and Sentinels start last.
 final class NodeRestarter {
 
     private NodeRestarter() {}
@@ -31,6 +36,26 @@ final class NodeRestarter {
 
     /// @param starter starts the process of a group
     static List<LaunchedMember> restart(
+            ClusterDirectoryOption cluster,
+            List<List<LaunchedMember>> groups,
+            int timeoutSeconds,
+            Consumer<List<LaunchedMember>> starter)
+            throws InterruptedException {
+        var roles = new SavedRoles(cluster.directory(), cluster.state());
+        Map<SavedRoles.Role, List<List<LaunchedMember>>> waves = new TreeMap<>();
+        for (List<LaunchedMember> group : groups)
+            waves.computeIfAbsent(
+                            Collections.min(group.stream().map(roles::of).toList()),
+                            _ -> new ArrayList<>())
+                    .add(group);
+        List<LaunchedMember> restarted = new ArrayList<>();
+        for (List<List<LaunchedMember>> wave : waves.values())
+            restarted.addAll(startWave(cluster, wave, timeoutSeconds, starter));
+        restarted.sort(Comparator.comparingInt(LaunchedMember::port));
+        return restarted;
+    }
+
+    private static List<LaunchedMember> startWave(
             ClusterDirectoryOption cluster,
             List<List<LaunchedMember>> groups,
             int timeoutSeconds,
@@ -56,6 +81,7 @@ final class NodeRestarter {
                         restarted,
                         System::nanoTime,
                         TimeUnit.SECONDS.toNanos(timeoutSeconds))) {
+            formation.waitForLoading();
             formation.awaitPong(logSizes);
         }
         return restarted;
@@ -63,12 +89,19 @@ final class NodeRestarter {
 
     /// Starts a new process for nodes that shared one, without waiting until they answer.
     static List<LaunchedMember> spawn(ClusterDirectoryOption cluster, List<LaunchedMember> nodes) {
-        StateFile state = cluster.state();
-        List<LaunchedMember> members =
-                PendingLaunch.restart(cluster.directory(), nodes, state.jvmOptions());
-        for (LaunchedMember member : members) state = state.withRestarted(member);
-        state.write(cluster.directory());
-        return members;
+        return PendingLaunch.restart(cluster.directory(), cluster.state(), nodes);
+    }
+
+    /// Returns whether a stopped master has got the snapshot of a replica.
+    ///
+    /// @see SavedRoles#restoreFromReplica
+    static boolean restoreFromReplica(LaunchedMember master, SavedRoles roles, PrintWriter out) {
+        Optional<LaunchedMember> source = roles.restoreFromReplica(master);
+        source.ifPresent(replica ->
+                out.printf(
+                        "Master %s was not running. It gets the newer snapshot of its replica %s.%n",
+                        master.port(), replica.port()));
+        return source.isPresent();
     }
 
     /// Renews the certificates if necessary, because a node does not start with an expired one.

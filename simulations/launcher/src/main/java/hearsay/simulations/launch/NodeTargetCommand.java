@@ -8,6 +8,7 @@ import hearsay.simulations.machines.HostedCluster;
 import hearsay.simulations.process.ClusterOverview;
 import hearsay.simulations.process.ClusterOverview.Row;
 import hearsay.simulations.process.NodeSelector;
+import hearsay.simulations.process.NodeStatus.Condition;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +25,7 @@ import picocli.CommandLine.Spec;
 /// Base class for commands that act on the processes of the named nodes.
 abstract class NodeTargetCommand implements Callable<Integer> {
 
-    /// Timeout for a remote machine. Nodes that do not shut down on request are killed after a few
-    /// seconds.
+    /// Timeout for a remote machine.
     private static final int TIMEOUT_SECONDS = 120;
 
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -43,7 +43,7 @@ abstract class NodeTargetCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         ClusterOverview overview = cluster.overview(cluster.state());
-        List<Row> rows = new NodeSelector(overview).resolve(names);
+        List<Row> rows = select(new NodeSelector(overview).resolve(names));
         List<TargetProcess> targets = TargetProcess.of(rows, overview);
         List<Row> affected = targets.stream().flatMap(target -> target.nodes().stream()).toList();
         cluster.expectFailover(overview, affected);
@@ -62,6 +62,21 @@ abstract class NodeTargetCommand implements Callable<Integer> {
         }
         JsonReport.put(out(), "ports", affected.stream().map(row -> row.member().port()).toList());
         return 0;
+    }
+
+    /// Leaves out the nodes that are down, unless the command starts nodes or all are down.
+    private List<Row> select(List<Row> named) {
+        List<Row> running =
+                named.stream().filter(row -> row.condition() != Condition.GONE).toList();
+        if (startsNodes() || running.isEmpty()) return named;
+        for (Row row : named)
+            if (row.condition() == Condition.GONE)
+                out().println("Already down: " + row.member().port());
+        return running;
+    }
+
+    boolean startsNodes() {
+        return false;
     }
 
     /// Returns each machine's command line, naming only that machine's nodes.

@@ -8,9 +8,11 @@ import hearsay.simulations.fault.Topology;
 import hearsay.simulations.packets.NetworkPrivileges;
 import hearsay.simulations.process.AccessFile;
 import hearsay.simulations.process.ClusterCertificates;
+import hearsay.simulations.process.NodeData;
 import hearsay.simulations.process.PrimaryFiles;
 import hearsay.simulations.process.PrimaryProcess;
 import hearsay.simulations.process.PrivateNetwork;
+import hearsay.simulations.process.ProcessDirectory;
 import hearsay.simulations.process.SentinelProcesses;
 import hearsay.simulations.program.NodeAccess;
 import hearsay.simulations.program.NodeKind;
@@ -81,6 +83,7 @@ final class ProcessLauncher {
                                 plan.nodes().nodes().stream().map(PlannedNode::port),
                                 sentinels.ports().stream())
                         .toList();
+        ports.forEach(this::requireNoData);
         PrivateNetwork.deleteFrom(cluster.directory());
         PrimaryProcess.deleteFrom(cluster.directory(), false);
         if (plan.hasOwnNetwork)
@@ -92,7 +95,7 @@ final class ProcessLauncher {
                         node -> hostOf(node.port()),
                         assignment,
                         directives,
-                        plan.directivesByPort,
+                        plan.leadingDirectives(),
                         plan.timeoutSeconds,
                         plan.aotCacheFile,
                         plan.peerPortOffset)
@@ -139,6 +142,15 @@ final class ProcessLauncher {
         var primary = new PrimaryProcess(files, settings);
         primary.start(plan.timeoutSeconds);
         primary.awaitHealthy(plan.timeoutSeconds);
+    }
+
+    /// A launch empties the directories of its nodes.
+    private void requireNoData(int port) {
+        var files = new ProcessDirectory(cluster.directory().resolve(Integer.toString(port)));
+        if (new NodeData(files).exists())
+            throw new CommandFailedException(
+                    "%s has data that belongs to no launched cluster. Move or delete it, or choose another --dir."
+                            .formatted(files.path()));
     }
 
     /// Rejects incompatible options and missing privileges before anything is started.

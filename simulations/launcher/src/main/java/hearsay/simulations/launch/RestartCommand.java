@@ -3,7 +3,9 @@ package hearsay.simulations.launch;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.nemesis.NodeControl;
+import hearsay.simulations.process.ClusterPhase;
 import hearsay.simulations.process.LaunchedMember;
+import hearsay.simulations.process.SavedRoles;
 import hearsay.simulations.syntax.FileLine;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -18,8 +20,8 @@ import picocli.CommandLine.Option;
         name = "restart",
         mixinStandardHelpOptions = true,
         description =
-                "Restarts nodes in their directories, with their old IDs. Running nodes are"
-                        + " stopped gracefully first. Nodes in the same JVM are restarted with them.",
+                "Restarts nodes in their directories, with their old IDs. Running nodes"
+                        + " first save their data, if they have save points. Nodes in the same JVM are restarted with them.",
         footer = {"", "Example:", "  ${ROOT-COMMAND-NAME} restart 7000"})
 public final class RestartCommand extends NodeTargetCommand {
 
@@ -47,8 +49,13 @@ public final class RestartCommand extends NodeTargetCommand {
     }
 
     @Override
+    boolean startsNodes() {
+        return true;
+    }
+
+    @Override
     int timeoutSeconds() {
-        return super.timeoutSeconds() + timeoutSeconds;
+        return StopNodesCommand.TIMEOUT_SECONDS;
     }
 
     @Override
@@ -60,6 +67,7 @@ public final class RestartCommand extends NodeTargetCommand {
             reconfigure(targets, starter);
             NodeControl.of(printingTestbed())
                     .shutDown(targets.stream().map(TargetProcess::port).toList());
+            restoreCrashedMasters(targets, cluster, out);
             NodeRestarter.renewCertificates(cluster, out);
             List<LaunchedMember> restarted =
                     NodeRestarter.restart(
@@ -70,7 +78,22 @@ public final class RestartCommand extends NodeTargetCommand {
             for (LaunchedMember member : restarted)
                 out.println("Restarted %s, pid %s".formatted(member.port(), member.pid()));
             ManagedOptions.startIfStopped(cluster, out);
+            if (ClusterPhase.of(cluster.directory()) == ClusterPhase.DOWN
+                    && cluster.state().members().stream().allMatch(m -> m.process().isPresent()))
+                ClusterPhase.UP.enter(cluster.directory());
         }
+    }
+
+    /// Acts only if a master's replicas have stopped too. A master that returns to running replicas
+    /// does so with its own files, as in Redis.
+    private static void restoreCrashedMasters(
+            List<TargetProcess> targets, ClusterDirectoryOption cluster, PrintWriter out) {
+        var roles = new SavedRoles(cluster.directory(), cluster.state());
+        for (TargetProcess target : targets)
+            for (LaunchedMember node : target.members())
+                if (node.data(cluster.directory()).hasCrashed()
+                        && roles.of(node) == SavedRoles.Role.MASTER)
+                    NodeRestarter.restoreFromReplica(node, roles, out);
     }
 
     private void reconfigure(List<TargetProcess> targets, ProcessTestbed testbed) {

@@ -80,9 +80,17 @@ public final class TemporaryCluster implements AutoCloseable {
         }
     }
 
-    /// Stops the cluster early and keeps its directory.
+    /// Stops the cluster early, and keeps only its logs.
     void down() {
-        run(new DownCommand(), List.of("--yes", "--dir", directory.toString()));
+        try {
+            var stopper = new ClusterStopper(cluster, new PrintWriter(Writer.nullWriter()));
+            stopper.purge(cluster.state().members(), false);
+            stopper.deleteDirectory();
+        } catch (IOException e) {
+            throw CommandFailedException.ofIo(e);
+        } catch (InterruptedException _) {
+            throw CommandFailedException.interrupted();
+        }
     }
 
     /// Marks the experiment as successful, so that closing deletes all files, including logs.
@@ -122,13 +130,5 @@ public final class TemporaryCluster implements AutoCloseable {
         if (successful) NodeReaper.discard(directory);
         else NodeReaper.killNodes(directory);
         reaper.cancel();
-    }
-
-    private static void run(Object command, List<String> args) {
-        try {
-            CommandLines.run(command, args);
-        } catch (CommandFailedException e) {
-            throw new CommandFailedException(CommandFailedException.FAILED, e.text());
-        }
     }
 }

@@ -17,12 +17,14 @@ import hearsay.simulations.preload.ServerExecutable;
 import hearsay.simulations.process.ClusterConditions;
 import hearsay.simulations.process.ClusterJournal;
 import hearsay.simulations.process.ClusterOverview;
+import hearsay.simulations.process.ClusterPhase;
 import hearsay.simulations.process.FailoverBaseline;
 import hearsay.simulations.process.LaunchRegistry;
 import hearsay.simulations.process.LaunchedMember;
 import hearsay.simulations.process.NodeStatus;
 import hearsay.simulations.process.PendingLaunch;
 import hearsay.simulations.process.PrimaryProcess;
+import hearsay.simulations.process.PrivateNetwork;
 import hearsay.simulations.process.StateFile;
 import hearsay.simulations.program.NodeAccess;
 import hearsay.simulations.program.NodeKind;
@@ -41,9 +43,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Unmatched;
@@ -58,6 +62,7 @@ import picocli.CommandLine.Unmatched;
         description = {
             "Launches a real cluster, one JVM per node (see --jvms), and returns when every"
                     + " node reports cluster_state:ok and every replica is in sync.",
+            "After down, up starts the same cluster again, with its data.",
             "",
             "Directives of redis.conf are passed to every node: ${ROOT-COMMAND-NAME} up --cluster-node-timeout 2000",
             "A FILE is your redis.conf or sentinel.conf. It decides the kind of group and the settings, unless an option does.",
@@ -82,7 +87,7 @@ import picocli.CommandLine.Unmatched;
             "",
             "Files:",
             "  .hearsay/              the cluster that up launched from here: one directory for each",
-            "                         node, with redis.conf, nodes.conf and node.log (other commands: --dir)"
+            "                         node, with redis.conf, dump.rdb and node.log (other commands: --dir)"
         })
 public final class UpCommand implements Callable<Integer> {
 
@@ -296,18 +301,22 @@ public final class UpCommand implements Callable<Integer> {
         addBusDirective(plan);
         addVersionDirective(plan.directives, nodeKind, out);
         checkAnnouncedPorts(nodes, plan.directives);
-        if (kind.equals(LaunchedCluster.HOSTS)) return launchOnHosts(plan, out);
+        var options = LaunchOptions.of(plan, kind);
+        if (kind.equals(LaunchedCluster.HOSTS)) return launchOnHosts(plan, options, out);
         var launcher = new ProcessLauncher(plan, clusterOption);
         JvmAssignment assignment = launcher.assignment();
         try (FileLock lock = clusterOption.lock()) {
             assert lock.isValid();
-            Optional<StateFile> stoppedCluster = findStoppedCluster();
+            Optional<StateFile> stoppedCluster = findStoppedCluster(options, out);
             if (stoppedCluster.isPresent()) return resume(stoppedCluster.get(), out);
             checkNoCluster();
+            ClusterPhase.LAUNCHING.enter(clusterOption.directory());
+            options.write(clusterOption.directory());
             PendingLaunch.setServerProgram(
                     clusterOption.directory(), serverProgram().map(Path::toString));
             LaunchRegistry.add(clusterOption.directory());
             launcher.launch(new LaunchProgress(out));
+            ClusterPhase.UP.enter(clusterOption.directory());
         }
         ClusterOverview overview = overview();
         out.println();
@@ -389,7 +398,7 @@ public final class UpCommand implements Callable<Integer> {
         files.addSentinelsTo(plan);
     }
 
-    private int launchOnHosts(LaunchPlan plan, PrintWriter out)
+    private int launchOnHosts(LaunchPlan plan, LaunchOptions options, PrintWriter out)
             throws IOException, InterruptedException {
         for (String name : LOCAL_ONLY_OPTIONS)
             if (spec.commandLine().getParseResult().hasMatchedOption(name))
@@ -398,9 +407,10 @@ public final class UpCommand implements Callable<Integer> {
         if (!plan.nodes().cluster())
             throw CommandFailedException.usage(
                     "--on hosts supports only clusters. Remove --cluster.");
+        if (resumeOnHosts(options, out)) return 0;
         Optional<NodeAccess> launcherAccess = LauncherUser.addTo(plan.directives);
         new MultiHostUpAction(plan.nodes(), plan.directives, out)
-                .run(launcherAccess, tls, plan.heapOptions(), timeoutSeconds);
+                .run(options, launcherAccess, tls, plan.heapOptions(), timeoutSeconds);
         if (likeOption.isPresent()) out.println(likeOption.describeKillCommands(" --on hosts"));
         files.printChanges(plan.directives, out);
         printDifferences(plan, out);
@@ -480,6 +490,7 @@ public final class UpCommand implements Callable<Integer> {
         sentinelPort.ifPresent(plan::firstSentinelPort);
         configureSentinels(plan);
         plan.redisServerPorts.addAll(redisServerPorts);
+        plan.hasSavePoints = true;
         plan.jvmCount = jvmCount;
         plan.bindAddress = bindAddress;
         plan.aotCacheFile = aotCacheFile;
@@ -555,37 +566,114 @@ public final class UpCommand implements Callable<Integer> {
         };
     }
 
-    /// Returns a stopped cluster that was launched here, unless the command line configures a new
-    /// one.
-    private Optional<StateFile> findStoppedCluster() {
-        boolean hasOtherOptions =
-                spec.commandLine().getParseResult().matchedOptions().stream()
-                        .anyMatch(option -> !RESUME_OPTIONS.contains(option.longestName()));
-        if (hasOtherOptions || !rest.isEmpty() || files.arePresent()) return Optional.empty();
-        return StateFile.read(clusterOption.directory())
-                .filter(state -> state.members().stream().allMatch(m -> m.process().isEmpty()));
+    /// Returns whether the command line says what to launch, and not only where.
+    private boolean configuresCluster() {
+        return !rest.isEmpty()
+                || files.arePresent()
+                || spec.commandLine().getParseResult().matchedOptions().stream()
+                        .map(OptionSpec::longestName)
+                        .filter(name -> !name.equals("--on") || !kind.equals(LaunchedCluster.HOSTS))
+                        .anyMatch(name -> !RESUME_OPTIONS.contains(name));
     }
 
-    private int resume(StateFile stoppedCluster, PrintWriter out) throws InterruptedException {
+    /// Returns the stopped cluster that this command is to start again. It first completes the work
+    /// of a command that was killed, and deletes a cluster of another shape that has no data.
+    ///
+    /// @throws CommandFailedException if a cluster of another shape has data
+    private Optional<StateFile> findStoppedCluster(LaunchOptions options, PrintWriter out)
+            throws IOException, InterruptedException {
+        Optional<StateFile> found = StateFile.read(clusterOption.directory());
+        if (found.isEmpty()) return found;
+        StateFile state = found.get();
+        ClusterPhase phase = ClusterPhase.of(clusterOption.directory());
+        boolean isRunning = state.members().stream().anyMatch(m -> m.process().isPresent());
+        if (phase == ClusterPhase.UP && isRunning) return Optional.empty();
+        var stopper = new ClusterStopper(clusterOption, out);
+        if (phase != ClusterPhase.PURGING) {
+            if (isRunning) out.println("Stopping the nodes that an unfinished command has left.");
+            var _ = stopper.stop(state);
+            Optional<CommandFailedException> conflict =
+                    configuresCluster()
+                            ? options.findConflict(clusterOption, state.members())
+                            : Optional.empty();
+            boolean hasData = stopper.hasData(state);
+            if (conflict.isPresent() && hasData) throw conflict.get();
+            if (conflict.isEmpty() && (hasData || phase != ClusterPhase.LAUNCHING)) return found;
+        }
+        stopper.purge(state.members(), false);
+        return Optional.empty();
+    }
+
+    private int resume(StateFile state, PrintWriter out) throws IOException, InterruptedException {
         var progress = new LaunchProgress(out);
+        requirePortsFree(state);
         LaunchRegistry.add(clusterOption.directory());
         NodeRestarter.renewCertificates(clusterOption, out);
         progress.step(
-                "Starting the %s nodes in %s again"
-                        .formatted(stoppedCluster.members().size(), clusterOption.displayPath()),
+                "Starting %s in %s again"
+                        .formatted(describeNodes(state), clusterOption.displayPath()),
                 () ->
                         NodeRestarter.restart(
                                 clusterOption,
-                                NodeRestarter.groupByProcess(stoppedCluster.members()),
+                                NodeRestarter.groupByProcess(state.members()),
                                 timeoutSeconds));
         ManagedOptions.startIfStopped(clusterOption, out);
-        progress.step("Waiting until all nodes are healthy", this::awaitHealth);
+        ClusterPhase.UP.enter(clusterOption.directory());
+        progress.step(
+                "Waiting until all nodes are healthy",
+                () -> awaitHealth(this::overview, clusterOption));
         out.println();
-        ClusterOverview overview = overview();
-        finishLaunch(overview, out);
+        finishLaunch(overview(), out);
         out.println("Watch it:    " + ProgramName.NAME + " watch" + clusterOption.dirOption());
         out.println("End it:      " + ProgramName.NAME + " down" + clusterOption.dirOption());
         return 0;
+    }
+
+    private static String describeNodes(StateFile state) {
+        int count = state.members().size();
+        return count == 1 ? "the node" : "the %s nodes".formatted(count);
+    }
+
+    /// Another cluster may have taken the ports since this one stopped, and would answer for it.
+    private void requirePortsFree(StateFile state) {
+        if (PrivateNetwork.of(clusterOption.directory()).isPresent()) return;
+        for (LaunchedMember member : state.members())
+            if (!PortInspector.isFree(member.host(), member.port()))
+                throw new CommandFailedException(
+                        "The cluster in %s needs port %s, which is taken by %s. Stop that process first."
+                                .formatted(
+                                        clusterOption.displayPath(),
+                                        member.port(),
+                                        PortInspector.describeOwner(member.port())));
+    }
+
+    /// Starts a stopped cluster on the hosts again, and returns whether there is one.
+    private boolean resumeOnHosts(LaunchOptions options, PrintWriter out)
+            throws IOException, InterruptedException {
+        var cluster = LaunchedCluster.onHosts();
+        Optional<StateFile> found = cluster.view().state();
+        if (found.isEmpty()) return false;
+        StateFile state = found.get();
+        if (cluster.overview(state).rows().stream()
+                .anyMatch(row -> row.condition() != NodeStatus.Condition.GONE)) return false;
+        if (configuresCluster()) {
+            Optional<CommandFailedException> conflict =
+                    options.findConflict(cluster, state.members());
+            if (conflict.isPresent()) throw conflict.get();
+        }
+        var progress = new LaunchProgress(out);
+        progress.step(
+                "Starting %s on the hosts again".formatted(describeNodes(state)),
+                () -> new MultiHostRestart(cluster, out).start(state, timeoutSeconds));
+        Supplier<ClusterOverview> probe = () -> cluster.overview(cluster.state());
+        progress.step("Waiting until all nodes are healthy", () -> awaitHealth(probe, cluster));
+        ClusterOverview overview = probe.get();
+        out.println();
+        out.print(overview.table());
+        ClusterJson.printAkka(out, overview);
+        ClusterJson.putNodes(out, overview);
+        cluster.view().journal().recordRoles(overview);
+        return true;
     }
 
     private void finishLaunch(ClusterOverview overview, PrintWriter out) {
@@ -599,30 +687,29 @@ public final class UpCommand implements Callable<Integer> {
         new ClusterJournal(clusterOption.directory()).recordRoles(overview);
     }
 
-    private void awaitHealth() throws InterruptedException {
-        long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
-        while (!isHealthy()) {
-            if (System.nanoTime() > deadlineNanos)
+    /// The time in which a replica copies its master does not count, because it depends on the
+    /// data.
+    private void awaitHealth(Supplier<ClusterOverview> probe, ClusterDirectoryOption cluster)
+            throws InterruptedException {
+        long sinceNanos = System.nanoTime();
+        for (var overview = probe.get(); !isHealthy(overview, cluster); overview = probe.get()) {
+            if (overview.rows().stream()
+                    .flatMap(row -> row.report().stream())
+                    .anyMatch(NodeStatus.NodeReport::isSyncing)) sinceNanos = System.nanoTime();
+            if (System.nanoTime() - sinceNanos > TimeUnit.SECONDS.toNanos(timeoutSeconds))
                 throw new CommandFailedException(
                         "Not all nodes are healthy after %s s. See %s status%s"
-                                .formatted(
-                                        timeoutSeconds,
-                                        ProgramName.NAME,
-                                        clusterOption.dirOption()));
+                                .formatted(timeoutSeconds, ProgramName.NAME, cluster.dirOption()));
             Thread.sleep(POLL_MILLIS);
         }
     }
 
-    private boolean isHealthy() {
-        ClusterOverview overview = overview();
+    private static boolean isHealthy(ClusterOverview overview, ClusterDirectoryOption cluster) {
+        var conditions =
+                new ClusterConditions(overview, Set.of(), PrimaryProcess.of(cluster.directory()));
         return overview.isHealthy()
                 && overview.haveAllHeardEachOther()
-                && conditions(overview).whyPrimaryIsNotServing().isEmpty();
-    }
-
-    private ClusterConditions conditions(ClusterOverview overview) {
-        return new ClusterConditions(
-                overview, Set.of(), PrimaryProcess.of(clusterOption.directory()));
+                && conditions.whyPrimaryIsNotServing().isEmpty();
     }
 
     private ClusterOverview overview() {
@@ -639,22 +726,19 @@ public final class UpCommand implements Callable<Integer> {
         List<LaunchedMember> members = state.get().members();
         long runningCount = members.stream().filter(m -> m.process().isPresent()).count();
         String summary =
-                runningCount == 0
-                        ? "A cluster was launched in %s, and none of its %s nodes is still running."
-                                .formatted(clusterOption.displayPath(), members.size())
-                        : "There is a cluster in %s already: %s of %s nodes are running, on ports %s to %s."
-                                .formatted(
-                                        clusterOption.displayPath(),
-                                        runningCount,
-                                        members.size(),
-                                        members.getFirst().port(),
-                                        members.getLast().port());
+                "There is a cluster in %s already: %s of %s nodes are running, on ports %s to %s."
+                        .formatted(
+                                clusterOption.displayPath(),
+                                runningCount,
+                                members.size(),
+                                members.getFirst().port(),
+                                members.getLast().port());
         throw new CommandFailedException(
                 """
                 %s
                   %5$s status%3$s        shows its nodes
                   %5$s %2$s%3$s   starts them again
-                  %5$s down%3$s          stops and deletes it
+                  %5$s down%3$s          stops it, and keeps its data
                 To launch a second one: %5$s up --dir OTHER --port %4$s\
                 """
                         .formatted(

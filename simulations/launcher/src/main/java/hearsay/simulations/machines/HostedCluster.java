@@ -48,11 +48,15 @@ public final class HostedCluster implements LaunchedClusterView {
     /// still run the same cluster.
     public static final String IDENTITY_FILE = "hearsay.id";
 
+    /// File with the options of the launch, by which `up` recognizes a stopped cluster.
+    public static final String OPTIONS_FILE = "hearsay.options";
+
     /// Files that commands need on every machine to access the cluster.
     public static final List<String> SHARED_FILES =
             List.of(
                     NODE_LIST_FILE,
                     IDENTITY_FILE,
+                    OPTIONS_FILE,
                     AccessFile.FILE_NAME,
                     "tls/ca.crt",
                     "tls/client.crt",

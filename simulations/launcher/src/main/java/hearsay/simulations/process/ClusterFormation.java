@@ -45,6 +45,7 @@ public final class ClusterFormation implements AutoCloseable {
     private final Map<Integer, RespConnection> connections = new LinkedHashMap<>();
     private final Map<Integer, String> ids = new LinkedHashMap<>();
     private int peerPortOffset;
+    private boolean waitsForLoading;
 
     /// @param members the nodes, in the order of the plan
     /// @param nanoTime a monotonic clock
@@ -66,6 +67,11 @@ public final class ClusterFormation implements AutoCloseable {
     /// Sets the distance from a node's port to the one that it announces to the others.
     public void setPeerPortOffset(int offset) {
         peerPortOffset = offset;
+    }
+
+    /// Exempts the time in which a node loads its data from the timeout.
+    public void waitForLoading() {
+        waitsForLoading = true;
     }
 
     /// Waits until every node answers PING.
@@ -288,6 +294,9 @@ public final class ClusterFormation implements AutoCloseable {
             for (Iterator<LaunchedMember> iterator = pending.iterator(); iterator.hasNext(); ) {
                 LaunchedMember member = iterator.next();
                 String problem = check.of(member);
+                // A large snapshot may take any time to load.
+                if (problem.equals(LOADING_MESSAGE) && waitsForLoading)
+                    startNanos = nanoTime.getAsLong();
                 if (problem.isEmpty()) iterator.remove();
                 else lastProblem = "the node on port " + member.port() + " still " + problem;
             }

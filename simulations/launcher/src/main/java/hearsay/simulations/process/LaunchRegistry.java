@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -22,7 +23,7 @@ public final class LaunchRegistry {
     public static void add(Path directory) {
         try {
             Files.createDirectories(home());
-            Files.writeString(entryOf(directory), "");
+            if (!Files.exists(entryOf(directory))) Files.writeString(entryOf(directory), "");
             StateFile.read(directory).ifPresent(state -> update(directory, state));
         } catch (IOException e) {
             // A launch works without its copy, also if the home directory is read-only.
@@ -44,6 +45,14 @@ public final class LaunchRegistry {
     /// Returns the nodes that were launched in a directory, and that still run.
     public static List<LaunchedMember> runningIn(Path directory) {
         return runningOf(read(entryOf(directory)));
+    }
+
+    /// Returns the copy of a directory's state, if one of its nodes still runs.
+    public static Optional<StateFile> runningStateOf(Path directory) {
+        List<String> entry = read(entryOf(directory));
+        return runningOf(entry).isEmpty()
+                ? Optional.empty()
+                : Optional.of(StateFile.parse(entry.subList(1, entry.size())));
     }
 
     /// Returns the directories of all launches with a running node.

@@ -75,6 +75,11 @@ public record LaunchedMember(
         return clusterDirectory.resolve(Integer.toString(port));
     }
 
+    /// Returns the node's data files.
+    public NodeData data(Path clusterDirectory) {
+        return new NodeData(new ProcessDirectory(directory(clusterDirectory)));
+    }
+
     /// Connects to the node with the credentials and TLS settings of the cluster's directory.
     public RespConnection connect(Path clusterDirectory, int timeoutMillis) throws IOException {
         return connect(access(clusterDirectory), timeoutMillis);

@@ -81,6 +81,11 @@ public record NodeStatus(
             return "up".equals(replication.get("master_link_status"));
         }
 
+        /// Returns whether a replica has been in sync with its master since it started.
+        public boolean hasReplicated() {
+            return isLinkUp() || longField("master_link_down_since_seconds") >= 0;
+        }
+
         public boolean isSyncing() {
             return "1".equals(replication.get("master_sync_in_progress"));
         }

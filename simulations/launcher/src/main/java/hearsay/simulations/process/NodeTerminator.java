@@ -8,13 +8,14 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/// Stops nodes, escalating from SHUTDOWN to SIGTERM to SIGKILL. Nodes that share a JVM get SIGTERM
-/// right away.
+/// Stops nodes whose data is not needed, escalating from SHUTDOWN NOSAVE to SIGTERM to SIGKILL.
+/// [NodeShutdown] stops those whose data is.
 public final class NodeTerminator {
 
     private static final int TIMEOUT_SECONDS = 5;
@@ -25,18 +26,11 @@ public final class NodeTerminator {
     private final Path directory;
     private final PrintWriter out;
 
-    private boolean keepsData;
     private List<LaunchedMember> allMembers = List.of();
 
     public NodeTerminator(Path directory, PrintWriter out) {
         this.directory = directory;
         this.out = out;
-    }
-
-    /// Makes the nodes save their data first, if they are configured to.
-    public NodeTerminator keepingData() {
-        keepsData = true;
-        return this;
     }
 
     /// Keeps the cluster's other nodes running, even if they share a JVM with a node that is
@@ -57,12 +51,7 @@ public final class NodeTerminator {
             else remaining.add(member);
         }
         List<LaunchedMember> toSignal = new ArrayList<>();
-        for (LaunchedMember member : remaining) {
-            // SHUTDOWN would leave a shared JVM running for the other nodes; a signal stops them
-            // all.
-            boolean shared = remaining.stream().filter(member::sharesProcessWith).count() > 1;
-            if (shared || !sendShutdown(member)) toSignal.add(member);
-        }
+        for (LaunchedMember member : remaining) if (!sendShutdown(member)) toSignal.add(member);
         for (LaunchedMember member : LaunchedMember.onePerProcess(toSignal))
             member.process().ifPresent(NodeTerminator::terminate);
         remaining = awaitExit(LaunchedMember.onePerProcess(remaining));
@@ -104,7 +93,7 @@ public final class NodeTerminator {
         }
     }
 
-    private static boolean isListening(LaunchedMember member) {
+    static boolean isListening(LaunchedMember member) {
         try (var connection = new Socket(member.host(), member.port())) {
             return connection.isConnected();
         } catch (IOException e) {
@@ -132,8 +121,7 @@ public final class NodeTerminator {
         if (Signal.isStopped(process.get())) Signal.CONT.to(process.get());
         try (RespConnection node = member.connect(directory, REPLY_TIMEOUT_MILLIS)) {
             // NOW: do not wait for replicas, which are stopping too.
-            if (keepsData) node.call("SHUTDOWN", "NOW");
-            else node.call("SHUTDOWN", "NOSAVE", "NOW");
+            node.call("SHUTDOWN", "NOSAVE", "NOW");
             return true;
         } catch (EOFException e) {
             // A successful SHUTDOWN closes the connection without a reply.
@@ -155,7 +143,13 @@ public final class NodeTerminator {
 
     private static List<LaunchedMember> awaitExit(List<LaunchedMember> members)
             throws InterruptedException {
-        long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+        return awaitExit(members, Duration.ofSeconds(TIMEOUT_SECONDS));
+    }
+
+    /// Returns the members whose process still runs after the timeout.
+    static List<LaunchedMember> awaitExit(List<LaunchedMember> members, Duration timeout)
+            throws InterruptedException {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
         List<LaunchedMember> remaining = new ArrayList<>();
         for (LaunchedMember member : members) {
             Optional<ProcessHandle> process = member.process();

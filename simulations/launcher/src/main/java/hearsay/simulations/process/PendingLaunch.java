@@ -13,9 +13,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// A launch in progress. Nodes are recorded in the state file as they start, and are killed again
+/// A launch in progress. Nodes are recorded in the state file before they run, and are killed again
 /// unless the launch succeeds.
 public final class PendingLaunch {
 
@@ -47,11 +48,13 @@ public final class PendingLaunch {
         if (finished) throw new CommandFailedException("Interrupted.");
         List<String> options = new ArrayList<>(jvmOptions);
         options.addAll(extraOptions);
-        List<LaunchedMember> members = start(directory, host, ports, kind, options);
+        return start(directory, host, ports, kind, options, this::record);
+    }
+
+    private void record(List<LaunchedMember> members) {
         started.addAll(members);
         started.sort(Comparator.comparingInt(LaunchedMember::port));
         new StateFile(isClusterMode, jvmOptions, List.copyOf(started)).write(directory);
-        return members;
     }
 
     public synchronized void markSucceeded() {
@@ -70,21 +73,41 @@ public final class PendingLaunch {
             // The process of a managed primary exits when its settings are gone.
             Files.deleteIfExists(new PrimaryFiles(directory).settingsFile());
             Files.deleteIfExists(new PrimaryFiles(directory).stateFile());
+            Files.deleteIfExists(new PrimaryFiles(directory).pidFile());
         } catch (IOException e) {
             // The next `up` reports that nothing is running any more.
         }
     }
 
-    /// Restarts nodes that shared a process, again in one process.
+    /// Starts one process for some nodes of a cluster that has been launched, and records it in the
+    /// state file.
+    ///
+    /// @param state lists the nodes already, with the process that they had or with none
     public static List<LaunchedMember> restart(
-            Path directory, List<LaunchedMember> members, List<String> options) {
+            Path directory, StateFile state, List<LaunchedMember> members) {
         LaunchedMember first = members.getFirst();
         List<Integer> ports = members.stream().map(LaunchedMember::port).toList();
-        return start(directory, first.host(), ports, first.kind(), options);
+        return start(
+                directory,
+                first.host(),
+                ports,
+                first.kind(),
+                state.jvmOptions(),
+                restarted -> {
+                    StateFile updated = state;
+                    for (LaunchedMember member : restarted) updated = updated.withRestarted(member);
+                    updated.write(directory);
+                });
     }
 
+    /// @param recorder writes the state file, before the process runs the nodes
     private static List<LaunchedMember> start(
-            Path directory, String host, List<Integer> ports, NodeKind kind, List<String> options) {
+            Path directory,
+            String host,
+            List<Integer> ports,
+            NodeKind kind,
+            List<String> options,
+            Consumer<List<LaunchedMember>> recorder) {
         List<ProcessDirectory> directories =
                 ports.stream()
                         .map(port ->
@@ -100,9 +123,15 @@ public final class PendingLaunch {
             PrivateNetwork.of(directory)
                     .ifPresent(network -> command.addAll(network.commandPrefix(ports.getFirst())));
             command.addAll(commandOf(directory, kind, configurations, allOptions));
-            ProcessHandle process = directories.getFirst().start(command);
-            LaunchedMember first = LaunchedMember.of(host, ports.getFirst(), kind, process);
-            return ports.stream().map(first::withPort).toList();
+            List<LaunchedMember> members = new ArrayList<>();
+            Consumer<ProcessHandle> onCreated =
+                    process -> {
+                        var first = LaunchedMember.of(host, ports.getFirst(), kind, process);
+                        for (int port : ports) members.add(first.withPort(port));
+                        recorder.accept(members);
+                    };
+            directories.getFirst().start(command, onCreated);
+            return List.copyOf(members);
         } catch (IOException e) {
             if (FileException.findIn(e).isPresent()) throw CommandFailedException.ofIo(e);
             throw new CommandFailedException(
@@ -120,14 +149,16 @@ public final class PendingLaunch {
         else Files.deleteIfExists(file);
     }
 
+    /// Returns the name or the path of a cluster's real server.
+    static String serverProgram(Path directory) throws IOException {
+        Path file = directory.resolve(SERVER_PROGRAM_FILE);
+        return Files.exists(file) ? Files.readString(file) : "redis-server";
+    }
+
     /// Returns whether a cluster's redis-server needs permission for a bus without TLS.
     public static boolean protectsBus(Path directory) {
-        Path file = directory.resolve(SERVER_PROGRAM_FILE);
         try {
-            return BusProtection.isKnownTo(
-                    PreloadedProgram.find(
-                                    Files.exists(file) ? Files.readString(file) : "redis-server")
-                            .path());
+            return BusProtection.isKnownTo(PreloadedProgram.find(serverProgram(directory)).path());
         } catch (IOException | ServerException e) {
             return false; // The start reports a missing program.
         }

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 /// |---|---|---|
 /// | `primary.conf` | launcher | [Settings] |
 /// | `primary.state` | process | [State], which outlives the process and names the last master |
+/// | `primary.pid` | launcher | the process that was started last, which may not listen yet |
 /// | `primary.order` | launcher | a failover to perform; deleted by the process |
 /// | `primary.result` | process | the outcome of that failover |
 public record PrimaryFiles(Path directory) {
@@ -73,6 +74,18 @@ public record PrimaryFiles(Path directory) {
                                 ProcessIdentity.parse(lines.get(0), lines.get(1)),
                                 Integer.parseInt(lines.get(2)),
                                 Boolean.parseBoolean(lines.get(3))));
+    }
+
+    void writeStarted(ProcessIdentity process) {
+        write(pidFile(), process.pid(), process.formatStart());
+    }
+
+    Optional<ProcessIdentity> readStarted() {
+        return read(pidFile(), lines -> ProcessIdentity.parse(lines.get(0), lines.get(1)));
+    }
+
+    Path pidFile() {
+        return directory.resolve("primary.pid");
     }
 
     Path settingsFile() {

@@ -4,10 +4,10 @@ import hearsay.node.proxy.OldConnections;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.program.LocalSystem;
+import hearsay.simulations.program.ProcessIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -40,12 +40,10 @@ public record PrimaryProcess(PrimaryFiles files, PrimaryFiles.Settings settings)
         primary.get().stop();
         PrimaryFiles files = primary.get().files();
         for (Path file :
-                List.of(
-                        files.settingsFile(),
-                        files.stateFile(),
-                        files.orderFile(),
-                        files.resultFile())) Files.deleteIfExists(file);
+                List.of(files.pidFile(), files.stateFile(), files.orderFile(), files.resultFile()))
+            Files.deleteIfExists(file);
         if (includeLog) Files.deleteIfExists(files.log());
+        Files.deleteIfExists(files.settingsFile());
     }
 
     public boolean isRunning() {
@@ -65,8 +63,9 @@ public record PrimaryProcess(PrimaryFiles files, PrimaryFiles.Settings settings)
 
     /// Starts the process, and waits until it listens.
     public void start(int timeoutSeconds) throws InterruptedException {
-        List<String> command = new ArrayList<>(ProcessDirectory.DETACH_PREFIX);
-        command.addAll(
+        // A launcher that was killed may have left a process that is still starting.
+        stop();
+        List<String> command =
                 List.of(
                         LocalSystem.javaExecutable(),
                         "-XX:+UseSerialGC",
@@ -79,16 +78,17 @@ public record PrimaryProcess(PrimaryFiles files, PrimaryFiles.Settings settings)
                         "-cp",
                         System.getProperty("java.class.path", ""),
                         PrimaryServer.class.getName(),
-                        files.directory().toString()));
+                        files.directory().toString());
         Process process;
         try {
             Files.deleteIfExists(files.orderFile());
             process =
-                    new ProcessBuilder(command)
-                            .redirectInput(Path.of("/dev/null").toFile())
-                            .redirectErrorStream(true)
-                            .redirectOutput(ProcessBuilder.Redirect.appendTo(files.log().toFile()))
-                            .start();
+                    DetachedProcess.start(
+                            new ProcessBuilder(command)
+                                    .redirectErrorStream(true)
+                                    .redirectOutput(
+                                            ProcessBuilder.Redirect.appendTo(files.log().toFile())),
+                            created -> files.writeStarted(ProcessIdentity.of(created)));
         } catch (IOException e) {
             throw new CommandFailedException("Cannot start the managed primary: " + e.getMessage());
         }
@@ -128,10 +128,14 @@ public record PrimaryProcess(PrimaryFiles files, PrimaryFiles.Settings settings)
     }
 
     public void stop() throws InterruptedException {
-        Optional<ProcessHandle> process = process();
-        process.ifPresent(Signal.KILL::to);
-        if (!await(() -> !isRunning(), 5))
+        process().ifPresent(Signal.KILL::to);
+        startedProcess().ifPresent(Signal.KILL::to);
+        if (!await(() -> !isRunning() && startedProcess().isEmpty(), 5))
             throw new CommandFailedException("The managed primary still runs after SIGKILL.");
+    }
+
+    private Optional<ProcessHandle> startedProcess() {
+        return files.readStarted().flatMap(ProcessIdentity::handle);
     }
 
     private Optional<ProcessHandle> process() {

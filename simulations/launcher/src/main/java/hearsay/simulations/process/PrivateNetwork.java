@@ -12,7 +12,6 @@ import hearsay.simulations.program.ProcessIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -163,10 +162,9 @@ public final class PrivateNetwork {
     }
 
     private ProcessIdentity startRelay(Path socket) {
-        List<String> command = new ArrayList<>(ProcessDirectory.DETACH_PREFIX);
-        command.add(LocalSystem.javaExecutable());
-        command.addAll(
+        List<String> command =
                 List.of(
+                        LocalSystem.javaExecutable(),
                         "-XX:+UseSerialGC",
                         "-XX:TieredStopAtLevel=1",
                         "-Xmx256m",
@@ -175,16 +173,16 @@ public final class PrivateNetwork {
                         System.getProperty("java.class.path", ""),
                         PacketRelay.class.getName(),
                         directory.toString(),
-                        socket.toString()));
+                        socket.toString());
         try {
             Files.deleteIfExists(socket);
-            return ProcessIdentity.of(
-                    new ProcessBuilder(command)
-                            .redirectInput(Path.of("/dev/null").toFile())
-                            .redirectErrorStream(true)
-                            .redirectOutput(log().toFile())
-                            .start()
-                            .toHandle());
+            var _ =
+                    DetachedProcess.start(
+                            new ProcessBuilder(command)
+                                    .redirectErrorStream(true)
+                                    .redirectOutput(log().toFile()),
+                            relay -> plan().with(ProcessIdentity.of(relay)).write(directory));
+            return plan().relay();
         } catch (IOException e) {
             throw new CommandFailedException(
                     "Cannot start the relay between the nodes: " + e.getMessage());

@@ -19,12 +19,15 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// The directory of one node: redis.conf, nodes.conf, pid, and node.log, which receives its output.
@@ -35,9 +38,31 @@ public record ProcessDirectory(Path path) {
     private static final String LOG = "node.log";
     private static final String CONFIGURATION = "redis.conf";
     private static final String SENTINEL_CONFIGURATION = "sentinel.conf";
+    private static final String HEADER_START = "# Written by";
     private static final int LOG_TAIL_LINES = 12;
     private static final int LOG_TAIL_BYTES = 8192;
     private static final int RECENT_LOG_BYTES = 256 * 1024;
+
+    /// Returns the directories that `up` has written for nodes, whether or not a state file lists
+    /// them.
+    public static List<ProcessDirectory> findIn(Path clusterDirectory) throws IOException {
+        if (!Files.isDirectory(clusterDirectory)) return List.of();
+        try (Stream<Path> children = Files.list(clusterDirectory)) {
+            return children.filter(child -> String.valueOf(child.getFileName()).matches("[0-9]+"))
+                    .filter(child -> Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS))
+                    .sorted()
+                    .map(ProcessDirectory::new)
+                    .filter(ProcessDirectory::isWrittenByLauncher)
+                    .toList();
+        }
+    }
+
+    /// A node that was removed leaves only its log.
+    private boolean isWrittenByLauncher() {
+        return Arrays.equals(path.toFile().list(), new String[] {LOG})
+                || Stream.of(NodeKind.HEARSAY, NodeKind.SENTINEL)
+                        .anyMatch(kind -> readDirective(kind, HEADER_START).contains("edit,"));
+    }
 
     public Path configFile() {
         return path.resolve(CONFIGURATION);
@@ -69,8 +94,8 @@ public record ProcessDirectory(Path path) {
         Files.createDirectories(path);
         List<String> lines = new ArrayList<>();
         lines.add(
-                "# Written by %1$s up. To change it: edit, then %1$s restart "
-                                .formatted(ProgramName.NAME)
+                "%2$s %1$s up. To change it: edit, then %1$s restart "
+                                .formatted(ProgramName.NAME, HEADER_START)
                         + path.getFileName());
         for (List<String> directive : directives)
             lines.add(String.join(" ", directive.stream().map(ProcessDirectory::quote).toList()));
@@ -246,12 +271,6 @@ public record ProcessDirectory(Path path) {
                 "%s. Its log, %s, ends with:\n\n%s".formatted(message, log(), logTail(fromOffset)));
     }
 
-    /// Returns whether the node has persisted any data, as RDB or AOF.
-    public boolean hasData() {
-        return Files.exists(path.resolve("dump.rdb"))
-                || Files.exists(path.resolve("appendonlydir"));
-    }
-
     public long logSize() {
         try {
             return Files.size(log());
@@ -276,19 +295,17 @@ public record ProcessDirectory(Path path) {
 
     /// Starts the node detached: it outlives this JVM and is unaffected by Ctrl-C or a terminal
     /// hangup. Its output is appended to the log.
-    public ProcessHandle start(List<String> command) throws IOException {
-        List<String> detached = new ArrayList<>(DETACH_PREFIX);
-        detached.addAll(command);
-        var process = new ProcessBuilder(detached);
+    ///
+    /// @param recorder stores the process where later commands look for it, before the node runs
+    public void start(List<String> command, Consumer<ProcessHandle> recorder) throws IOException {
+        var process = new ProcessBuilder(command);
         // glibc's per-thread malloc arenas cost tens of megabytes and gain nothing here.
         process.environment().putIfAbsent("MALLOC_ARENA_MAX", "2");
         process.environment().putIfAbsent(ClientFaultSupport.ENVIRONMENT_VARIABLE, "yes");
-        return process.directory(path.toFile())
-                .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
+        process.directory(path.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
-                .start()
-                .toHandle();
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
+        var _ = DetachedProcess.start(process, recorder);
     }
 
     /// Command prefix that detaches a process. Uses setsid for a new session where available

@@ -215,7 +215,7 @@ public final class RealScenarioRun {
             List<Doubt> doubts = new ArrayList<>(coverage.findGaps());
             doubts.addAll(steps.doubts());
             doubts.addAll(scenario.world().platform().original().notes());
-            doubts.addAll(SettingDoubts.of(scenario.world(), LaunchDefaults.ofNodes()));
+            doubts.addAll(SettingDoubts.of(scenario.world(), LaunchDefaults.ofTemporaryNodes()));
             var result =
                     new RunResult(
                             scenario,

@@ -75,13 +75,16 @@ public final class ServerProcesses implements Servers {
         if (isAlive(node)) return;
         ProcessDirectory directory = directoryOf(node);
         String config = directory.configFile().toString();
-        ProcessHandle process =
-                directory.start(
-                        kind.isHearsay()
-                                ? kind.command(List.of(directory.configFile()), jvmOptions())
-                                : List.of(setup.programOf(node).program(), config));
+        directory.start(
+                kind.isHearsay()
+                        ? kind.command(List.of(directory.configFile()), jvmOptions())
+                        : List.of(setup.programOf(node).program(), config),
+                process -> record(node, process));
+    }
+
+    /// The state file lets the testbed find the processes, and the reaper if this JVM is killed.
+    private void record(int node, ProcessHandle process) {
         members.put(node, LaunchedMember.of(host(node), port(node), kind, process));
-        // The state file lets the testbed find the processes, and the reaper if this JVM is killed.
         new StateFile(true, List.of(), List.copyOf(members.values())).write(cluster.directory());
     }
 
