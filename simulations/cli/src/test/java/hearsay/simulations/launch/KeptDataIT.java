@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.host.FreePorts;
+import hearsay.simulations.process.ClusterPhase;
 import hearsay.simulations.process.StateFile;
 import hearsay.simulations.program.RespConnection;
 import hearsay.tiers.ExternalTools;
@@ -207,6 +208,18 @@ class KeptDataIT {
         hearsay.require("down");
         hearsay.require("up");
         keys.assertAllPresent();
+    }
+
+    @Test
+    void an_interrupted_purge_is_completed_and_never_restarted() throws IOException {
+        up(REAL_NODE);
+        keys.write();
+        hearsay.require("down");
+        ClusterPhase.PURGING.enter(directory);
+
+        assertThat(hearsay.run("restart all")).contains("is partly deleted").endsWith("exit 1");
+        assertThat(up(REAL_NODE)).contains("Starting 1 node");
+        assertThat(call(port, "DBSIZE")).isEqualTo("[0]");
     }
 
     @Test

@@ -52,9 +52,7 @@ final class ClusterStopper {
         List<LaunchedMember> absent =
                 nodesOf(state).stream().filter(node -> node.process().isEmpty()).toList();
         if (phase == ClusterPhase.UP) ClusterPhase.DOWN.enter(directory);
-        // The managed primary would take the shutdown for a failure, and promote a replica.
-        Optional<PrimaryProcess> primary = PrimaryProcess.of(directory);
-        if (primary.isPresent()) primary.get().stop();
+        stopManagedPrimary();
         boolean isRunning = absent.size() < nodesOf(state).size();
         if (isRunning) PrivateNetwork.of(directory).ifPresent(PrivateNetwork::heal);
         shutDown(state);
@@ -68,6 +66,12 @@ final class ClusterStopper {
         }
         endFaults(state);
         return absent.isEmpty();
+    }
+
+    /// The managed primary would take the shutdown for a failure, and promote a replica.
+    private void stopManagedPrimary() throws InterruptedException {
+        Optional<PrimaryProcess> primary = PrimaryProcess.of(directory);
+        if (primary.isPresent()) primary.get().stop();
     }
 
     private void shutDown(StateFile state) throws IOException, InterruptedException {
@@ -119,11 +123,13 @@ final class ClusterStopper {
     /// Stops the nodes without saving, and deletes the cluster's files except its lock.
     void purge(List<LaunchedMember> members, boolean includeLogs)
             throws IOException, InterruptedException {
-        ClusterPhase.PURGING.enter(directory);
-        PrimaryProcess.deleteFrom(directory, includeLogs);
+        stopManagedPrimary();
         if (members.stream().anyMatch(member -> member.process().isPresent()))
             PrivateNetwork.of(directory).ifPresent(PrivateNetwork::heal);
         new NodeTerminator(directory, out).stop(members);
+        // Only now, so that nodes that outlive this command never lose later writes to this phase.
+        ClusterPhase.PURGING.enter(directory);
+        PrimaryProcess.deleteFrom(directory, includeLogs);
         for (LaunchedMember member : members)
             new ProcessDirectory(member.directory(directory)).clear(includeLogs);
         for (ProcessDirectory leftover : ProcessDirectory.findIn(directory))

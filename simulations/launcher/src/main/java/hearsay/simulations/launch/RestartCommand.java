@@ -1,6 +1,7 @@
 package hearsay.simulations.launch;
 
 import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.nemesis.NodeControl;
 import hearsay.simulations.process.ClusterPhase;
@@ -63,6 +64,13 @@ public final class RestartCommand extends NodeTargetCommand {
             throws IOException, InterruptedException {
         try (FileLock lock = cluster.lock()) {
             assert lock.isValid();
+            if (ClusterPhase.of(cluster.directory()) == ClusterPhase.PURGING)
+                throw new CommandFailedException(
+                        "The cluster in %s is partly deleted. Launch a new one with %s up%s"
+                                .formatted(
+                                        cluster.displayPath(),
+                                        ProgramName.NAME,
+                                        cluster.dirOption()));
             ProcessTestbed starter = testbed();
             reconfigure(targets, starter);
             NodeControl.of(printingTestbed())
