@@ -1,7 +1,6 @@
 package hearsay.simulations.sim;
 
 import static java.time.temporal.ChronoUnit.MILLIS;
-import static java.time.temporal.ChronoUnit.SECONDS;
 
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.console.JsonObject;
@@ -31,6 +30,7 @@ import hearsay.simulations.text.Durations;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -151,9 +151,14 @@ final class KnownBugRunner {
 
     private void printNextSteps(KnownBugComparison comparison, long seed) {
         String name = knownBug.name();
-        String divergence =
-                Durations.formatExactSeconds(comparison.divergedAt().truncatedTo(MILLIS));
-        out.printf("%nBoth runs have seed %s, and are identical until %s.%n", seed, divergence);
+        Duration divergedAt = comparison.divergedAt();
+        // Runs whose boots differ need not reach time 0 together.
+        String agreement =
+                divergedAt.isNegative()
+                        ? "differ already during the boot"
+                        : "are identical until "
+                                + Durations.formatExactSeconds(divergedAt.truncatedTo(MILLIS));
+        out.printf("%nBoth runs have seed %s, and %s.%n", seed, agreement);
         var commands = new Table("Test the fix:", options.commandLineBuilder(name).seeds("60"));
         commands.addRow("See it:", options.commandLineBuilder(name).simCommand(seed) + " --watch");
         commands.addRow(
@@ -169,7 +174,7 @@ final class KnownBugRunner {
                         .commandLineBuilder(knownBug.name())
                         .replayCommand(seed)
                 + " --since "
-                + Quantities.of(comparison.divergedAt().truncatedTo(SECONDS));
+                + Quantities.of(Duration.ofSeconds(comparison.divergedAt().getSeconds()));
     }
 
     /// Compares the two rules over many seeds.

@@ -16,6 +16,7 @@ import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -52,7 +53,9 @@ class ExhibitsIT {
                 .noneMatch(InvariantResult.Violated.class::isInstance);
         assertThat(comparison.describeBefore() + comparison.describeAfter())
                 .doesNotContain("{", "}");
-        assertThat(comparison.divergedAt()).isPositive();
+        assertThat(comparison.divergedAt())
+                .as("after the beginning of the boot")
+                .isGreaterThan(Duration.ofNanos(comparison.before().clock().nanos(0)));
 
         assertThat(extractTimes(metricsInManual(exhibit)))
                 .as("times in the manual match the current run")
