@@ -7,10 +7,13 @@ import hearsay.tiers.StoredData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs scenarios that earlier releases have saved, or have passed.
@@ -18,7 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SavedScenariosIT {
 
     private static final Path OLDER = StoredData.path("scenarios/6e5424234");
-    private static final Path FORMAT_1 = StoredData.path("scenarios/6cb25b603");
 
     private final Path directory;
 
@@ -61,15 +63,28 @@ class SavedScenariosIT {
     /// Each limit is far from the release's result, so another history does not change the exit
     /// code. `dns-young-cache` meets its limit only if the resolver's cache is new at the start.
     @ParameterizedTest
-    @CsvFileSource(files = "../stored/scenarios/6cb25b603/exit-codes.csv")
-    void scenario_of_format_1_keeps_its_exit_code(String name, int exitCode) {
-        String file = FORMAT_1.resolve(name).toString();
+    @MethodSource("exitCodes")
+    void scenario_with_a_format_keeps_its_exit_code(String name, int exitCode) {
+        String file = StoredData.path("scenarios/" + name).toString();
 
         var savedSeed = CliResult.run("replay", file);
         var otherSeeds = CliResult.run("sim", file, "--seeds=2..5");
 
         assertThat(savedSeed.exitCode()).as(savedSeed.output()).isEqualTo(exitCode);
         assertThat(otherSeeds.exitCode()).as(otherSeeds.output()).isEqualTo(exitCode);
+    }
+
+    static List<Arguments> exitCodes() throws IOException {
+        List<Arguments> cases = new ArrayList<>();
+        for (String release : List.of("6cb25b603", "428715858"))
+            for (String line :
+                    Files.readAllLines(
+                            StoredData.path("scenarios/" + release + "/exit-codes.csv"))) {
+                if (line.startsWith("#")) continue;
+                String[] fields = line.split(", ", -1);
+                cases.add(Arguments.of(release + "/" + fields[0], fields[1]));
+            }
+        return cases;
     }
 
     @ParameterizedTest

@@ -21,16 +21,21 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// Opens a `driver.conf` and a `results.json` of commit f9cae336.
+/// Opens the `driver.conf` and `results.json` of releases.
 class StoredClientFilesTest {
 
-    @Test
-    void reads_every_part_of_a_stored_manifest(@TempDir Path directory) throws IOException {
+    @ParameterizedTest
+    @CsvSource({"f9cae336, false, 0", "428715858, true, 6"})
+    void reads_every_part_of_a_stored_manifest(
+            String release, boolean resolvesNames, int fixCount, @TempDir Path directory)
+            throws IOException {
         Path driver = Files.createDirectory(directory.resolve("ioredis"));
-        StoredData.copy("clients/f9cae336/driver.conf", driver.resolve("driver.conf"));
+        StoredData.copy("clients/" + release + "/driver.conf", driver.resolve("driver.conf"));
         Files.createFile(driver.resolve("driver.mjs"));
         Files.createFile(directory.resolve("protocol.mjs"));
 
@@ -48,11 +53,14 @@ class StoredClientFilesTest {
         assertThat(manifest.tradeOffs()).hasSize(1);
         assertThat(manifest.causes()).hasSize(6);
         assertThat(manifest.bugs()).hasSize(3);
+        assertThat(manifest.resolvesNames()).isEqualTo(resolvesNames);
+        assertThat(manifest.fixes()).hasSize(fixCount);
     }
 
-    @Test
-    void compares_every_cell_of_stored_results() {
-        var earlier = EarlierResults.read(StoredData.path("clients/f9cae336/results.json"));
+    @ParameterizedTest
+    @ValueSource(strings = {"f9cae336", "428715858"})
+    void compares_every_cell_of_stored_results(String release) {
+        var earlier = EarlierResults.read(StoredData.path("clients/" + release + "/results.json"));
         var same =
                 resultsWith(
                         new Judgement(CellVerdict.CORRECT, List.of(), OptionalLong.of(400), ""));

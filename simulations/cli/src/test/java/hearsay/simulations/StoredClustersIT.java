@@ -27,11 +27,13 @@ class StoredClustersIT {
 
     private final Map<String, String> newPorts = new HashMap<>();
 
+    private String password = "";
+
     @TempDir private Path directory;
 
     @AfterEach
     void stopCluster() {
-        CliResult.run("down", "--dir=" + directory).assertSuccess();
+        CliResult.run("down", "--purge", "--dir=" + directory).assertSuccess();
     }
 
     @Test
@@ -95,7 +97,7 @@ class StoredClustersIT {
         assertThat(restoreAndStart("clusters/" + release))
                 .containsPattern(master + " +\\d+ +master +0-16383 +" + masterId)
                 .containsPattern(replica + " +\\d+ +replica of " + master);
-        if (hasKeys) assertHasSavedKeys(master);
+        if (hasKeys) assertHasSavedKeys(master, 6);
     }
 
     @ParameterizedTest
@@ -117,12 +119,12 @@ class StoredClustersIT {
                 directory.resolve(port + "/dump.rdb"));
 
         assertThat(call(port, "DEBUG", "RELOAD", "NOSAVE")).isEqualTo("OK");
-        assertHasSavedKeys(port);
+        assertHasSavedKeys(port, 6);
     }
 
-    private static void assertHasSavedKeys(int port) {
+    private void assertHasSavedKeys(int port, int keyCount) {
         Eventually.holds(() -> {
-            assertThat(call(port, "DBSIZE")).isEqualTo("6");
+            assertThat(call(port, "DBSIZE")).isEqualTo("" + keyCount);
             assertThat(call(port, "GET", "greeting")).isEqualTo("hello");
             assertThat(call(port, "GET", "visits")).isEqualTo("1");
             assertThat(call(port, "LINDEX", "queue", "2")).isEqualTo("c");
@@ -151,6 +153,63 @@ class StoredClustersIT {
                         .contains("master_port:" + master));
     }
 
+    /// 7001 has taken over from 7000. The nodes of the first folder have an AOF. Those of the
+    /// second have only an RDB file, and share a JVM on the Akka bus.
+    @ParameterizedTest
+    @CsvSource({"428715858, 5cad2a15, false", "428715858-akka, be2d125e, true"})
+    void restores_shard_with_all_its_data_on_either_bus(
+            String name, String masterId, boolean isAkka) throws IOException {
+        int replica = FreePorts.reserveRangeWithBuses(2);
+        int master = replica + 1;
+        remapPorts(7000, replica, 2);
+        remapPorts(17_000, replica + 10_000, 2);
+        remapPorts(27_000, replica + 20_000, 2);
+
+        assertThat(restoreAndStart("clusters/" + name))
+                .containsPattern(master + " +\\d+ +master +0-16383 +" + masterId)
+                .containsPattern(replica + " +\\d+ +replica of " + master);
+
+        assertHasKeysExpiryStreamAndFunction(master);
+        assertThat(JsonResult.run("status", "--dir=" + directory).json().has("akka"))
+                .isEqualTo(isAkka);
+    }
+
+    @Test
+    void restores_sentinel_group_with_its_password_and_its_promoted_master() throws IOException {
+        int replica = FreePorts.reserveRange(2);
+        int sentinel = FreePorts.reserveRange(1);
+        remapPorts(7100, replica, 2);
+        remapPorts(26_479, sentinel, 1);
+
+        assertThat(restoreAndStart("sentinels/428715858")).contains("sentinel of " + (replica + 1));
+
+        assertThat(call(sentinel, "SENTINEL", "MYID"))
+                .isEqualTo("540b86c9596552dfc1f2385d50e89c405e93b447");
+        password = "secret";
+        assertHasKeysExpiryStreamAndFunction(replica + 1);
+    }
+
+    @Test
+    void restores_managed_group_with_its_rewritten_aof() throws IOException {
+        int primary = FreePorts.reserveRange(4);
+        remapPorts(28_700, primary, 4);
+
+        assertThat(restoreAndStart("managed/428715858"))
+                .contains("127.0.0.1:%s, leads to %s".formatted(primary, primary + 3));
+
+        assertHasKeysExpiryStreamAndFunction(primary);
+    }
+
+    private void assertHasKeysExpiryStreamAndFunction(int port) throws IOException {
+        assertHasSavedKeys(port, 8);
+        assertThat(call(port, "EXPIRETIME", "session")).isEqualTo("4102444800");
+        assertThat(call(port, "XLEN", "events")).isEqualTo("1");
+        assertThat(call(port, "XACK", "events", "workers", "1-1"))
+                .as("pending entries")
+                .isEqualTo("1");
+        assertThat(call(port, "FCALL", "answer", "0")).isEqualTo("42");
+    }
+
     private void remapPorts(int from, int to, int count) {
         for (int i = 0; i < count; i++) newPorts.put("" + (from + i), "" + (to + i));
     }
@@ -161,7 +220,7 @@ class StoredClustersIT {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Path copy = directory.resolve(withNewPorts(saved.relativize(file).toString()));
                 Files.createDirectories(copy.getParent());
-                if (file.toString().matches(".*\\.(conf|state|result|replicas)"))
+                if (file.toString().matches(".*\\.(conf|state|result|replicas|journal)"))
                     Files.writeString(copy, withNewPorts(Files.readString(file)));
                 else Files.copy(file, copy);
             }
@@ -174,8 +233,9 @@ class StoredClustersIT {
                 .replaceAll(number -> newPorts.getOrDefault(number.group(), number.group()));
     }
 
-    private static String call(int port, String... args) throws IOException {
+    private String call(int port, String... args) throws IOException {
         try (var node = RespConnection.to("127.0.0.1", port, 60_000)) {
+            if (!password.isEmpty()) node.call("AUTH", password);
             return String.valueOf(node.call(args));
         }
     }

@@ -9,9 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.json.JSONArray;
+import org.json.JSONObject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Opens the result, sweep and search folders, the claims and the places that releases have stored.
@@ -27,33 +30,76 @@ class StoredResultsIT {
     /// The scenario of 6e5424234 had `node = any replica`, which that release saved as `all
     /// replicas`.
     @ParameterizedTest
-    @ValueSource(strings = {"6e5424234", "8fc7ff73a", "6cb25b603"})
-    void run_replays(String release) {
-        CliResult.run("replay", StoredData.path("results/" + release).toString()).assertSuccess();
+    @ValueSource(strings = {"6e5424234", "8fc7ff73a", "6cb25b603", "428715858"})
+    void run_replays_with_its_seed_steps_and_invariants(String release) throws IOException {
+        Path saved = StoredData.path("results/" + release);
+        var stored = new JSONObject(Files.readString(saved.resolve("figures.json")));
+
+        JSONObject replay = JsonResult.run("replay", saved.toString()).assertSuccess();
+
+        assertThat(replay.get("seed")).isEqualTo(stored.get("seed"));
+        assertThat(valuesOf(replay, "verdicts", "invariant"))
+                .containsAll(valuesOf(stored, "verdicts", "law"))
+                .isNotEmpty();
+        assertThat(replay.optJSONArray("steps", new JSONArray()))
+                .hasSameSizeAs(stored.optJSONArray("steps", new JSONArray()));
+        assertThat(valuesOf(replay, "limits", "limit"))
+                .isEqualTo(valuesOf(stored, "limits", "limit"));
+    }
+
+    private static List<String> valuesOf(JSONObject json, String array, String field) {
+        List<String> values = new ArrayList<>();
+        for (Object element : json.optJSONArray(array, new JSONArray()))
+            values.add(((JSONObject) element).getString(field));
+        return values;
     }
 
     @Test
-    void search_resumes_and_replays_its_finding() throws IOException {
-        Path saved = StoredData.path("searches/d8e96002");
-        Path search = StoredData.copy("searches/d8e96002", directory);
+    void new_result_replaces_the_files_of_a_stored_one_and_no_others() throws IOException {
+        StoredData.copy("results/428715858", directory);
+        Path notes = Files.writeString(directory.resolve("notes.txt"), "mine");
+        String scenario = StoredData.path("results/428715858/story.conf").toString();
+
+        CliResult.run("sim", scenario, "--second-runs=0", "--out=" + directory).assertSuccess();
+
+        assertThat(directory.toFile().list()).contains("events.txt").doesNotContain("diary.txt");
+        assertThat(notes).hasContent("mine");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"d8e96002, 10, 7001", "428715858, 6, 7002"})
+    void search_resumes_and_replays_its_finding(String release, int runCount, int secondMaster)
+            throws IOException {
+        Path saved = StoredData.path("searches/" + release);
+        Path search = StoredData.copy("searches/" + release, directory);
         String finding = "lists-the-masters-and-in-one-shard-288f/1";
 
         assertThat(CliResult.run("search", "--runs=1", "--seed=3", "--out=" + search).output())
-                .contains("11 runs", finding);
+                .contains((runCount + 1) + " runs", finding);
+        assertThat(search.resolve("search.jsonl"))
+                .content()
+                .startsWith(Files.readString(saved.resolve("search.jsonl")));
         assertThat(search.resolve(finding + "/story.conf"))
                 .hasSameBinaryContentAs(saved.resolve(finding + "/story.conf"));
         assertThat(CliResult.run("replay", search.resolve(finding).toString()).output())
                 .contains(
                         "VIOLATED members-agree",
-                        "Another version of Hearsay recorded this run",
-                        "metrics are the same",
-                        "7000 lists the masters 7000 and 7001 in one shard");
+                        "lists the masters 7000 and %s in one shard".formatted(secondMaster));
+    }
+
+    @Test
+    void replay_compares_the_metrics_of_a_run_with_another_kind_of_hash() {
+        Path finding =
+                StoredData.path("searches/d8e96002/lists-the-masters-and-in-one-shard-288f/1");
+
+        assertThat(CliResult.run("replay", finding.toString()).output())
+                .contains("Another version of Hearsay recorded this run", "metrics are the same");
     }
 
     /// The release ran the seeds 1 and 2. Another version repeats them, because its results can
     /// differ.
     @ParameterizedTest
-    @ValueSource(strings = {"6e5424234", "8fc7ff73a", "6cb25b603"})
+    @ValueSource(strings = {"6e5424234", "8fc7ff73a", "6cb25b603", "428715858"})
     void sweep_continues_and_keeps_its_journal(String release) throws IOException {
         assertContinues(release, "sweep", "--sweep=timeout=500ms,1s", "--seeds=3");
 
@@ -61,7 +107,7 @@ class StoredResultsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"8fc7ff73a", "6cb25b603"})
+    @ValueSource(strings = {"8fc7ff73a", "6cb25b603", "428715858"})
     void run_of_many_seeds_continues_and_keeps_its_journal(String release) throws IOException {
         assertContinues(release, "seeds", "--seeds=2");
     }

@@ -37,6 +37,23 @@ class AgentDirectoryTest {
     }
 
     @Test
+    void remembers_the_removed_host_that_commit_428715858_wrote() throws IOException {
+        var directory = new AgentDirectory(StoredData.copy("agents/428715858", path));
+
+        var self = new KnownHost("a", new HostAddress("127.0.0.2", 7900));
+        var removed = new KnownHost("b", new HostAddress("127.0.0.3", 7900));
+        assertThat(directory.roster()).isEqualTo(new Roster(List.of(self), List.of(removed)));
+        assertThat(
+                        directory
+                                .authority()
+                                .identity()
+                                .certificate()
+                                .getSubjectX500Principal()
+                                .getName())
+                .contains("Hearsay hosts");
+    }
+
+    @Test
     void damaged_list_of_hosts_is_named_with_the_remedy() throws IOException {
         for (String text : List.of("", "a\n", "a 10.0.0\n")) {
             Files.writeString(path.resolve("hosts"), text);

@@ -219,6 +219,20 @@ class DistributedCampaignIT {
         assertThat(damaged).hasContent("junk");
     }
 
+    /// The campaign was interrupted after the seeds 1, 2, 3 and 8.
+    @Test
+    void database_of_commit_428715858_is_read_whole_compared_and_kept() throws Exception {
+        group.found();
+        String name = "tiny-0c75cb6f19d3.mv.db";
+        Path file = StoredData.copy("campaigns/428715858", group.journals()).resolve(name);
+
+        assertThat(resume()).isEqualTo(localReport());
+
+        assertThat(messages.toString())
+                .contains("has 4 readable seeds", " of 3 seeds have the same hash");
+        assertThat(file).hasSameBinaryContentAs(StoredData.path("campaigns/428715858/" + name));
+    }
+
     /// Stores the results of some seeds, as an interrupted campaign does.
     private Path writeJournal(long... seeds) throws Exception {
         var spec = CampaignSpec.of(TestGroup.SCENARIO, 1);
