@@ -10,6 +10,7 @@ import hearsay.node.port.Log;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.LogLine;
 import hearsay.simulations.eventlog.MemberEvent;
+import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.network.Tap;
 import hearsay.simulations.status.Durability;
@@ -44,6 +45,7 @@ final class InvariantFixture {
         var context =
                 new InvariantContext(
                         () -> nanos,
+                        ScenarioClock.ZERO,
                         nodes,
                         NODE_TIMEOUT_NANOS,
                         10 * NODE_TIMEOUT_NANOS + 10 * SECOND,
