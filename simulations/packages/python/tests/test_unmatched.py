@@ -184,7 +184,7 @@ unittest.main()
         ("use_idle_disk()", "false", False),
         ("use_idle_disk()", "true", True),
         ("with server.single() as group: miss(group)", "", True),
-        ("miss(server.single()); server.stop()", "", False),
+        ("with package.start() as own: miss(own.single())", "", False),
         ("with server.cluster() as group: group.inject('drop', 'all', type='publish')", "", True),
         (UNITTEST_ON_ANOTHER_THREAD, "", True),
     ],
