@@ -174,7 +174,7 @@ final class KnownBugRunner {
                         .commandLineBuilder(knownBug.name())
                         .replayCommand(seed)
                 + " --since "
-                + Quantities.of(Duration.ofSeconds(comparison.divergedAt().getSeconds()));
+                + Quantities.of(Duration.ofSeconds(comparison.divergedAt().toSeconds()));
     }
 
     /// Compares the two rules over many seeds.
