@@ -64,8 +64,6 @@ class CrashRecoveryIT {
         Recovery recovery = run.recovery().orElseThrow();
         assertThat(recovery.crashedPort()).isEqualTo(port);
         assertThat(recovery.promotedPort()).hasValue(port + 3);
-        assertThat(recovery.crashedShard().errors())
-                .anyMatch(error -> error.kind().equals("MOVED"));
         for (MetricId metric : List.of(Recovery.FIRST_WRITE, Recovery.AGREEMENT, Recovery.IN_SYNC))
             assertThat(valueOf(metric, run)).as(metric.name()).isPositive();
         for (int each = port; each < port + 6; each++)
@@ -116,6 +114,7 @@ class CrashRecoveryIT {
                 .isNotEmpty()
                 .allMatch(write -> write.invokedNanos() < oldestNanos);
         assertThat(lost).allMatch(write -> write.invokedNanos() < resumeNanos);
+        assertThat(shard.errors()).anyMatch(error -> error.kind().equals("MOVED"));
         assertThat(valueOf(Recovery.LOST_BY_CRASHED, run)).isEqualTo(lost.size());
         assertThat(valueOf(Recovery.LOST_BY_OTHERS, run)).isZero();
         assertThat(valueOf(Recovery.OTHERS_ERRORS, run)).isPositive();
