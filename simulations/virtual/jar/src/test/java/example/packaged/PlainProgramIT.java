@@ -2,10 +2,10 @@ package example.packaged;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.gossip.bus.BusMessage;
 import hearsay.simulations.junit.ClientFault;
 import hearsay.simulations.junit.Cluster;
 import hearsay.simulations.junit.ClusterOptions;
-import hearsay.simulations.junit.MessageType;
 import hearsay.simulations.junit.Redis;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ class PlainProgramIT {
             }
             try (var cluster = Cluster.start(new ClusterOptions(1, 1, 60_000, List.of()))) {
                 var replica = cluster.replica(0);
-                cluster.bus().drop(MessageType.VOTE).end();
+                cluster.bus().drop(BusMessage.Type.VOTE).end();
                 cluster.moveSlots(0, 9, cluster.master(0));
                 cluster.pause(replica);
                 cluster.pause(replica);
