@@ -15,7 +15,7 @@ class DevCommandTest {
         "dev calibrate --size 200mb, hearsay check calibrate",
         "dev kill-master --runs 3, hearsay run kill-master",
         "dev sentinel-failover, hearsay run sentinel-failover",
-        "dev lost-writes, hearsay run aof-everysec-crash",
+        "dev lost-writes, hearsay sim aof-everysec-crash",
         "dev reshard, hearsay run reshard",
         "dev migration --out runs.json, --out-file"
     })

@@ -46,7 +46,7 @@ final class CommandHints {
                     new Meaning("run", "experiment"),
                     new Meaning("run kill-master", "kill-master"),
                     new Meaning("run sentinel-failover", "sentinel-failover"),
-                    new Meaning("run aof-everysec-crash", "lost-writes"),
+                    new Meaning("sim aof-everysec-crash", "lost-writes"),
                     new Meaning("run reshard", "reshard"),
                     new Meaning("review", "audit lint validate"),
                     new Meaning("search", "fuzz"),
