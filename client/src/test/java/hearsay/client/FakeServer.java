@@ -73,7 +73,7 @@ public final class FakeServer implements AutoCloseable {
             acceptor.join();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         closeConnections();
@@ -125,7 +125,7 @@ public final class FakeServer implements AutoCloseable {
                 var socket = listener.accept();
                 sockets.add(socket);
                 Thread.ofVirtual().start(() -> serve(socket));
-            } catch (IOException e) {
+            } catch (IOException _) {
                 return;
             }
         }
@@ -142,7 +142,7 @@ public final class FakeServer implements AutoCloseable {
                 if (response.equals(CLOSE)) return;
                 socket.getOutputStream().write(response.getBytes(ISO_8859_1));
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The client disconnected, or the test closed the server.
         }
     }
@@ -179,7 +179,7 @@ public final class FakeServer implements AutoCloseable {
     private static void closeQuietly(Socket socket) {
         try {
             socket.close();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The socket is already closed.
         }
     }

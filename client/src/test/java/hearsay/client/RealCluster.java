@@ -67,7 +67,7 @@ public final class RealCluster implements AutoCloseable {
         try {
             for (var process : processes) process.waitFor();
             for (var directory : directories) deleteRecursively(directory);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -114,7 +114,7 @@ public final class RealCluster implements AutoCloseable {
                                 endpoint, ConnectionSettings.DEFAULT, NettyLoop.ports(LOOP_NAME))
                         .toCompletableFuture()
                         .join();
-            } catch (CompletionException e) {
+            } catch (CompletionException _) {
                 if (process.waitFor(20, TimeUnit.MILLISECONDS)) break;
             }
         }

@@ -88,7 +88,7 @@ public final class RealServers implements AutoCloseable {
     /// Waits until the most recently started process has printed the text. Returns false if it
     /// exits first or the wait times out.
     public boolean awaitOutput(String text) {
-        var last = processes.keySet().stream().reduce((x, y) -> y).orElseThrow();
+        var last = processes.keySet().stream().reduce((_, y) -> y).orElseThrow();
         for (int waitedMillis = 0;
                 waitedMillis < START_TIMEOUT_MILLIS;
                 waitedMillis += POLL_INTERVAL_MILLIS) {
@@ -118,7 +118,7 @@ public final class RealServers implements AutoCloseable {
         try (var socket = new Socket()) {
             socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), 1_000);
             return true;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }
@@ -128,7 +128,7 @@ public final class RealServers implements AutoCloseable {
         var process = processes.get(endpoint);
         try {
             return process != null && !process.waitFor(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;
         }

@@ -57,7 +57,7 @@ public final class SingleNodeExtension implements ParameterResolver, BeforeEachC
     private static RedisClient client(ExtensionContext context) {
         return context.getRoot()
                 .getStore(Namespace.create(SingleNodeExtension.class))
-                .computeIfAbsent(RunningNode.class, key -> RunningNode.start(), RunningNode.class)
+                .computeIfAbsent(RunningNode.class, _ -> RunningNode.start(), RunningNode.class)
                 .client();
     }
 }

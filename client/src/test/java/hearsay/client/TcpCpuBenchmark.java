@@ -69,9 +69,9 @@ public final class TcpCpuBenchmark {
 
     private void sendNext() {
         sent++;
-        var unused =
+        var _ =
                 client.send(INCR, KEY)
-                        .thenAccept(reply -> {
+                        .thenAccept(_ -> {
                             if (++completed == IN_FLIGHT) cpuNanos = -threadCpuNanos();
                             if (completed == totalRequests) {
                                 cpuNanos += threadCpuNanos();

@@ -126,7 +126,7 @@ public final class Main {
             // The warm-up would compete with the forming of the Akka cluster.
             if (!Boolean.getBoolean(Jvm.REMOTING_PROPERTY)) ScriptWarmup.start(host.nodes());
             for (var node : host.nodes()) {
-                var unused = node.fatalError().thenRun(() -> Runtime.getRuntime().halt(1));
+                var _ = node.fatalError().thenRun(() -> Runtime.getRuntime().halt(1));
             }
             boolean failed = false;
             for (var node : host.nodes()) failed |= node.terminated().join();

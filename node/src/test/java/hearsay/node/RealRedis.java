@@ -192,7 +192,7 @@ public final class RealRedis implements AutoCloseable {
             for (Path file : files.sorted((a, b) -> b.compareTo(a)).toList()) Files.delete(file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -201,7 +201,7 @@ public final class RealRedis implements AutoCloseable {
         for (int waitedMillis = 0; waitedMillis < START_TIMEOUT_MILLIS; waitedMillis += 10) {
             try {
                 return new Socket(InetAddress.getLoopbackAddress(), port);
-            } catch (IOException e) {
+            } catch (IOException _) {
                 if (process.waitFor(10, TimeUnit.MILLISECONDS)) break;
             }
         }

@@ -46,7 +46,7 @@ final class TestMember implements Bus {
                 new Membership(
                         member,
                         this,
-                        (text, sync) -> network.schedule(0, this::onConfigSaved),
+                        (_, _) -> network.schedule(0, this::onConfigSaved),
                         new NodeClusterActions(
                                 host.components(),
                                 reason -> {

@@ -145,15 +145,15 @@ public final class TestNetwork {
 
         private Host(int port, boolean clustered, String version, String... directivesAndValues) {
             this.port = port;
-            Links links = (host, to, timeout, listener) -> open(this, to, timeout, listener);
+            Links links = (_, to, timeout, listener) -> open(this, to, timeout, listener);
             var environment =
                     new Environment(
                             () -> Instant.ofEpochMilli(nowMillis + clockOffsetMillis),
                             () -> nowMillis * 1_000_000,
                             RandomGeneratorFactory.of("L64X128MixRandom").create(port),
                             links,
-                            (level, text) -> log.add(text),
-                            new TestMachine(micros -> {}, Long.MAX_VALUE),
+                            (_, text) -> log.add(text),
+                            new TestMachine(_ -> {}, Long.MAX_VALUE),
                             disk);
             settings.assign("port", Integer.toString(port));
             settings.assign("enable-debug-command", "yes");

@@ -69,8 +69,8 @@ public final class TestNode {
                         () -> Instant.ofEpochMilli(nowMillis),
                         () -> nowMillis * 1_000_000 + (nanos += nanosPerRead),
                         RandomGeneratorFactory.of("L64X128MixRandom").create(1),
-                        (host, port, timeout, listener) -> listener.refused("no network here"),
-                        (level, text) -> log.add(text),
+                        (_, _, _, listener) -> listener.refused("no network here"),
+                        (_, text) -> log.add(text),
                         new TestMachine(micros -> nowMillis += micros / 1000, heapLimit),
                         disk);
         var config =

@@ -63,7 +63,7 @@ public final class TranscriptRunner {
     }
 
     public TestNode.Client client(String name) {
-        return clients.computeIfAbsent(name, n -> node.connect());
+        return clients.computeIfAbsent(name, _ -> node.connect());
     }
 
     private static byte[][] splitArgs(String line) {

@@ -85,14 +85,14 @@ public final class Main {
         try {
             var sentinel = SentinelHost.start(commandLine, files);
             LibraryLog.to(sentinel.log());
-            var unused = sentinel.fatalError().thenRun(() -> Runtime.getRuntime().halt(1));
+            var _ = sentinel.fatalError().thenRun(() -> Runtime.getRuntime().halt(1));
             Runtime.getRuntime()
                     .addShutdownHook(new Thread(() -> onTerminate(sentinel), "terminated"));
             Daemon.detach();
             boolean failed = sentinel.termination().join();
             exit(sentinel, failed ? 1 : 0);
             return 0;
-        } catch (StartupException alreadyLogged) {
+        } catch (StartupException _) {
             return 1;
         }
     }
@@ -104,7 +104,7 @@ public final class Main {
     /// Handles a termination signal, which is not a failure and exits with status 0.
     private static void onTerminate(SentinelHost sentinel) {
         sentinel.terminate();
-        var unused = sentinel.termination().join();
+        var _ = sentinel.termination().join();
         exit(sentinel, 0);
     }
 

@@ -74,7 +74,7 @@ public final class Connection implements AutoCloseable {
         var connection = new Connection(endpoint, settings, ports.loop(), pipeline);
         var opened = new CompletableFuture<Connection>();
         pipeline.whenConnected()
-                .whenComplete((connected, failure) -> {
+                .whenComplete((_, failure) -> {
                     if (failure == null) connection.handshake(opened);
                     else opened.completeExceptionally(failure);
                 });
@@ -123,7 +123,7 @@ public final class Connection implements AutoCloseable {
                 : "must run on the event loop, so that no other request is interleaved";
         if (inFlight.addAndGet(requests.length) > settings.inFlightMax()) {
             inFlight.addAndGet(-requests.length);
-            for (var unused : requests) callback.failed(overloadFailure());
+            for (var _ : requests) callback.failed(overloadFailure());
             return;
         }
         long deadline = loop.nanoTime() + timeoutNanos;
@@ -165,7 +165,7 @@ public final class Connection implements AutoCloseable {
         }
         try {
             loop.execute(this::closeOnLoop);
-        } catch (RejectedExecutionException rejected) {
+        } catch (RejectedExecutionException _) {
             // An event loop that was shut down has already closed its connections.
         }
     }
@@ -191,7 +191,7 @@ public final class Connection implements AutoCloseable {
     private void scheduleDrain() {
         try {
             loop.execute(this::drain);
-        } catch (RejectedExecutionException rejected) {
+        } catch (RejectedExecutionException _) {
             drainScheduled.set(false);
             var message = "the client that connected to " + endpoint + " was closed";
             for (var request = queued.poll(); request != null; request = queued.poll()) {
@@ -244,7 +244,7 @@ public final class Connection implements AutoCloseable {
 
     private void sendSetInfo(String attribute, String value) {
         if (value.isEmpty()) return;
-        var unused = send("CLIENT", "SETINFO", attribute, value);
+        var _ = send("CLIENT", "SETINFO", attribute, value);
     }
 
     private List<String> buildHandshakeCommand() {

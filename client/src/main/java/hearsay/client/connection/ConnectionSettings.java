@@ -32,7 +32,7 @@ public record ConnectionSettings(
 
     /// Default settings: RESP3, no authentication, a 1 s connect timeout and a 2 s command timeout.
     public static final ConnectionSettings DEFAULT =
-            new ConnectionSettings(3, "", "", "", "", "", 1_000, 2_000, 1 << 18, 64, push -> {});
+            new ConnectionSettings(3, "", "", "", "", "", 1_000, 2_000, 1 << 18, 64, _ -> {});
 
     public ConnectionSettings {
         if (protocol != 2 && protocol != 3)

@@ -44,7 +44,7 @@ public final class NettyLoop implements Loop {
     public Timer schedule(long delayNanos, Runnable task) {
         var future = loop.schedule(task, Math.max(0, delayNanos), TimeUnit.NANOSECONDS);
         return () -> {
-            var unused = future.cancel(false);
+            var _ = future.cancel(false);
         };
     }
 

@@ -243,7 +243,7 @@ public final class ReplyParser {
     private static long parseLong(String text) {
         try {
             return Long.parseLong(text);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw new MalformedReply("invalid integer: " + text);
         }
     }
@@ -256,7 +256,7 @@ public final class ReplyParser {
             default -> {
                 try {
                     yield Double.parseDouble(text);
-                } catch (NumberFormatException e) {
+                } catch (NumberFormatException _) {
                     throw new MalformedReply("invalid double: " + text);
                 }
             }

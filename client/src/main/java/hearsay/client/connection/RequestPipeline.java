@@ -184,7 +184,7 @@ final class RequestPipeline implements LinkListener {
     private void armTimer() {
         if (timerArmed || pending.isEmpty() || closeReason != null) return;
         timerArmed = true;
-        var unused = loop.schedule(pending.firstDeadline() - loop.nanoTime(), expireTask);
+        var _ = loop.schedule(pending.firstDeadline() - loop.nanoTime(), expireTask);
     }
 
     private void expireRequests() {

@@ -24,7 +24,7 @@ public record CountsAll(String adds, String sums, double tolerance, String says,
         Map<String, List<Entry>> bySubject = new LinkedHashMap<>();
         for (var entry : entries)
             if (entry.what().equals(adds) || entry.what().equals(sums))
-                bySubject.computeIfAbsent(entry.of(), subject -> new ArrayList<>()).add(entry);
+                bySubject.computeIfAbsent(entry.of(), _ -> new ArrayList<>()).add(entry);
         return bySubject.values().stream()
                 .flatMap(subjectEntries -> checkCounter(subjectEntries).stream())
                 .toList();

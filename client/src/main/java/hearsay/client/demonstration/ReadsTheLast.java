@@ -29,7 +29,7 @@ public record ReadsTheLast(String writes, String reads, Duration late, String sa
         for (var entry : entries)
             if (entry.what().equals(writes) && entry.untilNanos() != Entry.NEVER)
                 completedWrites
-                        .computeIfAbsent(entry.of(), subject -> new TreeMap<>())
+                        .computeIfAbsent(entry.of(), _ -> new TreeMap<>())
                         .merge(entry.untilNanos(), entry, ReadsTheLast::maxByNumber);
         completedWrites.values().forEach(ReadsTheLast::dropNonIncreasing);
 

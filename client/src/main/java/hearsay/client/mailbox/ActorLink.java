@@ -83,7 +83,7 @@ final class ActorLink implements Link {
         unflushed.reset();
         try {
             parser.feed(bytes, 0, bytes.length, this::onReply);
-        } catch (MalformedReply e) {
+        } catch (MalformedReply _) {
             // SYNC and PSYNC are answered with a snapshot, which is not RESP.
             close(true);
         }

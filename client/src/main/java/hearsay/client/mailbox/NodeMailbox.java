@@ -88,7 +88,7 @@ public final class NodeMailbox implements Executor {
     @Override
     public void execute(Runnable task) {
         if (stopped.isDone()) return;
-        var unused = self.thenAccept(actor -> actor.tell(new Task(task)));
+        var _ = self.thenAccept(actor -> actor.tell(new Task(task)));
     }
 
     private void onClientStopped(ActorRef<?> client) {
@@ -100,7 +100,7 @@ public final class NodeMailbox implements Executor {
     private ActorLink linkOf(ActorRef<Reply> client) {
         return links.computeIfAbsent(
                 client,
-                key -> new ActorLink(client, requireNonNull(clients), this, port, ++linkCount));
+                _ -> new ActorLink(client, requireNonNull(clients), this, port, ++linkCount));
     }
 
     private final class Interceptor<M> extends BehaviorInterceptor<Object, M> {

@@ -116,8 +116,8 @@ public final class FencedLock {
         @Override
         public void close() {
             try {
-                var unused = release();
-            } catch (RequestFailed e) {
+                var _ = release();
+            } catch (RequestFailed _) {
                 // The lock will expire.
             }
         }

@@ -83,7 +83,7 @@ public final class FencedValue {
 
     /// @throws TooLate if a later holder has accessed the value; nothing was written
     public void write(long token, String value) {
-        var unused =
+        var _ =
                 requireCurrentToken(
                         token, client.call(options, WRITE, List.of(key), "" + token, value));
     }

@@ -82,7 +82,7 @@ public final class IdempotencyKeys {
         this.world = world;
         this.name = KeyNames.checked(client, name);
         this.operationTimeout = operationTimeout;
-        var unused = Require.millis("operationTimeout", operationTimeout);
+        var _ = Require.millis("operationTimeout", operationTimeout);
         retentionMillis = "" + Require.millis("retention", retention);
     }
 
@@ -126,7 +126,7 @@ public final class IdempotencyKeys {
     private void finish(String id, String... arguments) {
         if (tryFinish(id, arguments)) return;
         long startNanos = world.nanoTime();
-        var unused =
+        var _ =
                 world.after(
                         RETRY_DELAY,
                         () -> {
@@ -140,7 +140,7 @@ public final class IdempotencyKeys {
         try {
             return !(client.call(IDEMPOTENT, FINISH, List.of(id), arguments)
                     instanceof Reply.Failure);
-        } catch (RequestFailed e) {
+        } catch (RequestFailed _) {
             return false;
         }
     }

@@ -138,8 +138,8 @@ public final class Lock {
         @Override
         public void close() {
             try {
-                var unused = released || release();
-            } catch (RequestFailed e) {
+                var _ = released || release();
+            } catch (RequestFailed _) {
                 // The lock will expire.
             }
         }
@@ -147,7 +147,7 @@ public final class Lock {
         private void extendIfPossible() {
             try {
                 if (!released && !extend()) watchdog.cancel();
-            } catch (RequestFailed e) {
+            } catch (RequestFailed _) {
                 // The watchdog makes two more attempts before the lease expires.
             }
         }

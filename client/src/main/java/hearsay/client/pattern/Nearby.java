@@ -83,7 +83,7 @@ public final class Nearby {
     /// Returns up to `count` members within the radius, nearest first.
     public List<Found> find(double longitude, double latitude, double metres, int count) {
         requireCoordinates(longitude, latitude);
-        var unused = Require.positive("count", count);
+        var _ = Require.positive("count", count);
         if (!(metres > 0))
             throw new IllegalArgumentException("invalid radius: " + metres + " metres");
         var args = List.of("" + longitude, "" + latitude, "" + metres, "" + count, maxAgeSeconds);

@@ -30,7 +30,7 @@ final class RealTimeAndChance implements TimeAndChance {
     public void sleep(Duration duration) {
         try {
             Thread.sleep(duration);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new CancellationException("interrupted while sleeping");
         }
@@ -63,13 +63,13 @@ final class RealTimeAndChance implements TimeAndChance {
 
     private static Timer runInBackground(CancellableTask task) {
         var cancelled = new CountDownLatch(1);
-        var unused =
+        var _ =
                 Thread.ofVirtual()
                         .name("hearsay-timer")
                         .start(() -> {
                             try {
                                 task.run(cancelled);
-                            } catch (InterruptedException interrupted) {
+                            } catch (InterruptedException _) {
                                 Thread.currentThread().interrupt();
                             }
                         });

@@ -118,7 +118,7 @@ public final class Redlock {
             try {
                 var reply = node.call(perNodeOptions, script, keys, arguments);
                 if (reply instanceof Reply.Int(long value)) replies.add(value);
-            } catch (RequestFailed e) {
+            } catch (RequestFailed _) {
                 // The other nodes can still form a majority.
             }
         }
@@ -158,7 +158,7 @@ public final class Redlock {
         /// Releases the lock on all nodes. It is left to expire on nodes that do not reply.
         @Override
         public void close() {
-            var unused = runOnAllNodes(RELEASE, token);
+            var _ = runOnAllNodes(RELEASE, token);
         }
     }
 }

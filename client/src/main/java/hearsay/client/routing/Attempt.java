@@ -141,8 +141,8 @@ public final class Attempt {
     public List<Effect> on(Event event, long nowMillis) {
         if (state == State.Done.DONE) return List.of();
         return switch (event) {
-            case Event.Begin begin -> begin();
-            case Event.Tick tick -> onTick(nowMillis);
+            case Event.Begin _ -> begin();
+            case Event.Tick _ -> onTick(nowMillis);
             case Event.Replied(Endpoint from, Reply reply) -> onReply(from, reply, nowMillis);
             case Event.Lost(Endpoint to, ConnectionFailure failure) ->
                     onConnectionFailure(to, failure, nowMillis);

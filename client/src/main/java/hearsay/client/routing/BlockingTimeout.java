@@ -41,7 +41,7 @@ final class BlockingTimeout {
     private static long parseSeconds(byte[] arg) {
         try {
             return zeroAsNever((long) Math.ceil(Double.parseDouble(toUpperCase(arg)) * 1_000));
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return 0;
         }
     }
@@ -49,7 +49,7 @@ final class BlockingTimeout {
     private static long millis(byte[] arg) {
         try {
             return zeroAsNever(Long.parseLong(toUpperCase(arg)));
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return 0;
         }
     }

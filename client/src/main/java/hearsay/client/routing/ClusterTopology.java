@@ -126,11 +126,11 @@ final class ClusterTopology implements Topology {
 
     private void perform(RefreshGate.Effect effect) {
         switch (effect) {
-            case RefreshGate.Effect.Nothing nothing -> {}
+            case RefreshGate.Effect.Nothing _ -> {}
             case RefreshGate.Effect.WakeAt(long millis) -> {
-                var unused = clock.wakeAt(millis, () -> perform(gate.tick(clock.nowMillis())));
+                var _ = clock.wakeAt(millis, () -> perform(gate.tick(clock.nowMillis())));
             }
-            case RefreshGate.Effect.Ask ask -> {
+            case RefreshGate.Effect.Ask _ -> {
                 refreshes.increment();
                 queryNext(new ArrayDeque<>(candidates()), "no node was queried");
             }
@@ -173,7 +173,7 @@ final class ClusterTopology implements Topology {
                 .to(endpoint)
                 .thenCompose(connection -> connection.send(CLUSTER_SLOTS))
                 .thenAccept(reply -> applySlotsReply(reply, endpoint))
-                .whenComplete((done, failure) -> {
+                .whenComplete((_, failure) -> {
                     if (failure != null) queryNext(candidates, rootMessage(failure));
                     else perform(gate.onCompleted(clock.nowMillis()));
                 });

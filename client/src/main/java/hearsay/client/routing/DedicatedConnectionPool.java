@@ -78,7 +78,7 @@ final class DedicatedConnectionPool implements ConnectionSource {
         }
         pool.openingCount++;
         return Connection.open(endpoint, settings, ports)
-                .whenComplete((connection, failure) -> {
+                .whenComplete((connection, _) -> {
                     pool.openingCount--;
                     if (connection != null) addToPool(pool, connection);
                 });
@@ -124,6 +124,6 @@ final class DedicatedConnectionPool implements ConnectionSource {
     }
 
     private NodePool poolFor(Endpoint endpoint) {
-        return pools.computeIfAbsent(endpoint, e -> new NodePool());
+        return pools.computeIfAbsent(endpoint, _ -> new NodePool());
     }
 }

@@ -69,7 +69,7 @@ public final class Invalidations implements AutoCloseable {
     /// @param key a key that starts with the prefix
     /// @throws RequestFailed if tracking cannot be enabled on the key's master
     public void follow(String key) {
-        var unused = dispatcher.await(() -> followAsync(key));
+        var _ = dispatcher.await(() -> followAsync(key));
     }
 
     @Override
@@ -88,7 +88,7 @@ public final class Invalidations implements AutoCloseable {
                     int slot = HashSlot.of(key);
                     var tracker = trackerFor(topology.master(slot));
                     tracker.slots.add(slot);
-                    tracker.confirmed.whenComplete((done, failure) -> {
+                    tracker.confirmed.whenComplete((_, failure) -> {
                         if (failure == null) result.complete(true);
                         else result.completeExceptionally(failure);
                     });

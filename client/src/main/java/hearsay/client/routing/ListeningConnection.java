@@ -105,7 +105,7 @@ final class ListeningConnection {
     }
 
     private void schedulePing() {
-        var unused = clock.wakeAt(clock.nowMillis() + timeoutMillis, this::ping);
+        var _ = clock.wakeAt(clock.nowMillis() + timeoutMillis, this::ping);
     }
 
     private void ping() {

@@ -91,8 +91,8 @@ final class MasterSearch {
 
     List<Effect> on(Event event, long nowMillis) {
         return switch (event) {
-            case Event.Wanted refreshRequested -> onRefreshRequested(nowMillis);
-            case Event.Tick tick -> onTick(nowMillis);
+            case Event.Wanted _ -> onRefreshRequested(nowMillis);
+            case Event.Tick _ -> onTick(nowMillis);
             case Event.Named(
                             Endpoint sentinel,
                             Endpoint reportedMaster,

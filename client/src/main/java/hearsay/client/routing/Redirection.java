@@ -20,7 +20,7 @@ record Redirection(int slot, Endpoint endpoint) {
             int slot = Integer.parseInt(fields[1]);
             if (!Slot.isValid(slot)) return null;
             return new Redirection(slot, Endpoint.parse(fields[2], from.host()));
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException _) {
             return null;
         }
     }

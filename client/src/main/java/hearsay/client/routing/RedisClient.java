@@ -245,7 +245,7 @@ public abstract sealed class RedisClient implements AutoCloseable
                         baseClient
                                 .topology
                                 .discover()
-                                .whenComplete((result, failure) -> {
+                                .whenComplete((_, failure) -> {
                                     if (failure == null) {
                                         opened.complete(client);
                                         return;

@@ -39,8 +39,8 @@ final class RefreshGate {
         return switch (state) {
             case State.Idle(long notBefore) when nowMillis >= notBefore -> startRefresh(nowMillis);
             case State.Idle(long notBefore) -> schedule(notBefore);
-            case State.Scheduled scheduled -> Effect.Nothing.NOTHING;
-            case State.Asking(long since, boolean refreshPending) -> {
+            case State.Scheduled _ -> Effect.Nothing.NOTHING;
+            case State.Asking(long since, boolean _) -> {
                 state = new State.Asking(since, true);
                 yield Effect.Nothing.NOTHING;
             }

@@ -177,7 +177,7 @@ final class RequestDispatcher {
         }
         try {
             loop.execute(task);
-        } catch (RejectedExecutionException rejected) {
+        } catch (RejectedExecutionException _) {
             ifShutDown.run();
         }
     }
@@ -256,7 +256,7 @@ final class RequestDispatcher {
 
     private void scheduleSweep(long millis) {
         sweepScheduled = true;
-        var unused = wakeAt(millis, this::expireRequests);
+        var _ = wakeAt(millis, this::expireRequests);
     }
 
     /// Times out expired requests. Requests with the default limit expire in submission order, so

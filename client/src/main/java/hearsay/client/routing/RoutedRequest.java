@@ -126,14 +126,14 @@ class RoutedRequest extends IntrusiveList.Link<RoutedRequest> implements Answer 
     private void recordError(Attempt.Event event) {
         var errorKind =
                 switch (event) {
-                    case Attempt.Event.Replied(Endpoint from, Reply reply) ->
+                    case Attempt.Event.Replied(Endpoint _, Reply reply) ->
                             fixedEndpoint == null && reply instanceof Reply.Failure error
                                     ? ErrorKind.of(error)
                                     : null;
-                    case Attempt.Event.Lost(Endpoint to, ConnectionFailure failure) ->
+                    case Attempt.Event.Lost(Endpoint _, ConnectionFailure failure) ->
                             ErrorKind.of(failure);
-                    case Attempt.Event.Begin begin -> null;
-                    case Attempt.Event.Tick tick -> null;
+                    case Attempt.Event.Begin _ -> null;
+                    case Attempt.Event.Tick _ -> null;
                 };
         if (errorKind != null) dispatcher.recordError(errorKind);
     }

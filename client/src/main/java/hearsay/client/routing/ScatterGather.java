@@ -38,7 +38,7 @@ final class ScatterGather {
         this.args = args;
         this.strategy = strategy;
         for (int i = 1; i < args.length; i += strategy.argsPerKey())
-            keyIndexesBySlot.computeIfAbsent(HashSlot.of(args[i]), s -> new ArrayList<>()).add(i);
+            keyIndexesBySlot.computeIfAbsent(HashSlot.of(args[i]), _ -> new ArrayList<>()).add(i);
     }
 
     /// @param pipeline an empty pipeline

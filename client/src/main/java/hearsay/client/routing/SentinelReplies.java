@@ -75,7 +75,7 @@ final class SentinelReplies {
     private static @Nullable Endpoint parseEndpoint(String host, String port) {
         try {
             return new Endpoint(host, Integer.parseInt(port));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return null;
         }
     }

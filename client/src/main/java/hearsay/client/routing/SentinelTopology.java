@@ -146,7 +146,7 @@ final class SentinelTopology implements Topology {
             case MasterSearch.Effect.Ask(Endpoint sentinel) -> querySentinel(sentinel);
             case MasterSearch.Effect.AskRole(Endpoint candidate) -> queryRole(candidate);
             case MasterSearch.Effect.WakeAt(long millis) -> {
-                var unused = clock.wakeAt(millis, () -> on(MasterSearch.Event.Tick.TICK));
+                var _ = clock.wakeAt(millis, () -> on(MasterSearch.Event.Tick.TICK));
             }
             case MasterSearch.Effect.Use(Endpoint newMaster, List<Endpoint> usableReplicas) ->
                     setMaster(newMaster, usableReplicas);
@@ -226,10 +226,10 @@ final class SentinelTopology implements Topology {
                             if (retryCount > 0) refresh(null);
                         },
                         this::onMessage,
-                        reason -> {
+                        _ -> {
                             long retryAtMillis =
                                     clock.nowMillis() + policy.pauseMillis(retryCount, random);
-                            var unused =
+                            var _ =
                                     clock.wakeAt(
                                             retryAtMillis,
                                             () -> subscribe(sentinel, retryCount + 1));

@@ -120,7 +120,7 @@ final class SharedConnections implements ConnectionSource {
         var opened = Connection.open(endpoint, settings, ports);
         if (!readOnly) return opened;
         return opened.thenApply(connection -> {
-            var unused = connection.send(READONLY);
+            var _ = connection.send(READONLY);
             return connection;
         });
     }

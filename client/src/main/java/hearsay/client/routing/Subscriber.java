@@ -155,7 +155,7 @@ public final class Subscriber implements AutoCloseable {
                         return;
                     }
                     var subscription = subscriptions.computeIfAbsent(topic, Subscription::new);
-                    subscription.confirmed.whenComplete((done, failure) -> {
+                    subscription.confirmed.whenComplete((_, failure) -> {
                         if (failure == null) confirmed.complete(null);
                         else confirmed.completeExceptionally(failure);
                     });
@@ -371,7 +371,7 @@ public final class Subscriber implements AutoCloseable {
         if (retryScheduled || closed) return;
         retryScheduled = true;
         long current = dispatcher.nowMillis() + dispatcher.pauseMillis(pauses++);
-        var unused = dispatcher.wakeAt(current, this::attachAll);
+        var _ = dispatcher.wakeAt(current, this::attachAll);
     }
 
     private static byte[] toBytes(Reply message) {

@@ -21,8 +21,8 @@ public sealed interface Target {
     /// Returns this target, avoiding the node that has just failed if there is a choice.
     default Target butNot(Endpoint failedNode) {
         return switch (this) {
-            case Anyone anyone -> new Anyone(failedNode);
-            case ReaderOf(int slot, ReadFrom from, Endpoint but) ->
+            case Anyone _ -> new Anyone(failedNode);
+            case ReaderOf(int slot, ReadFrom from, Endpoint _) ->
                     new ReaderOf(slot, from, failedNode);
             case OwnerOf owner -> owner;
             case Exactly exactly -> exactly;

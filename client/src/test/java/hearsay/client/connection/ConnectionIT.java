@@ -80,7 +80,7 @@ class ConnectionIT {
         });
         var connection = open(ConnectionSettings.DEFAULT);
         var truncated = connection.send("X", "1");
-        var unused = connection.send("X", "end");
+        var _ = connection.send("X", "end");
         assertFailure(truncated, Kind.BROKEN, true, "in the middle of a reply");
     }
 
@@ -97,7 +97,7 @@ class ConnectionIT {
 
     @Test
     void unsolicited_reply_closes_connection() {
-        server.setScript(request -> "+OK\r\n+more\r\n");
+        server.setScript(_ -> "+OK\r\n+more\r\n");
         var connection = open(ConnectionSettings.DEFAULT);
         assertThat(await(connection.send("X"))).isEqualTo(new Reply.Status("OK"));
         await(connection.closed());
@@ -119,7 +119,7 @@ class ConnectionIT {
 
     @Test
     void rejects_requests_above_in_flight_limit() {
-        server.setScript(request -> FakeServer.SILENCE);
+        server.setScript(_ -> FakeServer.SILENCE);
         var connection = open(ConnectionSettings.DEFAULT.withInFlightMax(2));
         var first = connection.send("X", "1");
         var second = connection.send("X", "2");
@@ -139,7 +139,7 @@ class ConnectionIT {
 
     @Test
     void handshake_times_out_without_hello_reply() {
-        server.setScript(request -> "hello:");
+        server.setScript(_ -> "hello:");
         var shortTimeout = ConnectionSettings.DEFAULT.withTimeouts(1_000, 100);
         assertFailure(
                 Connection.open(server.endpoint(), shortTimeout, PORTS),
@@ -150,7 +150,7 @@ class ConnectionIT {
 
     @Test
     void wrong_password_fails_with_server_error() {
-        server.setScript(request -> "hello:-WRONGPASS invalid username-password pair\r\n");
+        server.setScript(_ -> "hello:-WRONGPASS invalid username-password pair\r\n");
         var settings = ConnectionSettings.DEFAULT.withUser("me", "secret");
         assertFailure(
                 Connection.open(server.endpoint(), settings, PORTS),
@@ -173,7 +173,7 @@ class ConnectionIT {
 
     @Test
     void max_clients_error_fails_handshake() {
-        server.setScript(request -> "hello:-ERR max number of clients reached\r\n");
+        server.setScript(_ -> "hello:-ERR max number of clients reached\r\n");
         assertFailure(
                 Connection.open(server.endpoint(), ConnectionSettings.DEFAULT, PORTS),
                 Kind.HANDSHAKE,
@@ -184,7 +184,7 @@ class ConnectionIT {
     @Test
     void delivers_pushes_to_push_listener() throws InterruptedException {
         BlockingQueue<Reply.Push> pushes = new LinkedBlockingQueue<>();
-        server.setScript(request -> ">2\r\n+invalidate\r\n*0\r\n+OK\r\n");
+        server.setScript(_ -> ">2\r\n+invalidate\r\n*0\r\n+OK\r\n");
         try (var connection = open(ConnectionSettings.DEFAULT.withPushes(pushes::add))) {
             assertThat(await(connection.send("GET", "a"))).isEqualTo(new Reply.Status("OK"));
         }

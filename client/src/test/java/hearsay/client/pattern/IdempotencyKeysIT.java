@@ -55,7 +55,7 @@ class IdempotencyKeysIT {
         payments.once(
                 "order-7",
                 () -> {
-                    var unused = client.call("DEL", "paid:order-7").orThrow(); // Simulates expiry.
+                    var _ = client.call("DEL", "paid:order-7").orThrow(); // Simulates expiry.
                     return pay();
                 });
         assertThat(payments.once("order-7", this::pay)).hasValue("receipt 1");

@@ -54,8 +54,7 @@ class InvalidArgumentsIT {
                         redis ->
                                 new BackgroundRefresh(
                                         redis, "a", Duration.ofMillis(2), List.of("b"), id -> id)),
-                invalidCase(
-                        "flushInterval", redis -> new WriteBehind(redis, "a", ZERO, change -> {})),
+                invalidCase("flushInterval", redis -> new WriteBehind(redis, "a", ZERO, _ -> {})),
                 invalidCase("ttl", redis -> new LocalCache(redis, "a", ZERO, 1)),
                 invalidCase("maxEntries", redis -> new LocalCache(redis, "a", SECOND, 0)),
                 invalidCase("copies", redis -> new KeyCopies(redis, "a", 0, SECOND)),

@@ -17,9 +17,9 @@ class KeyNamesIT {
 
     @Test
     void cluster_rejects_multiple_or_unbalanced_hash_tags() {
-        try (var server = new FakeServer(request -> "");
+        try (var server = new FakeServer(_ -> "");
                 var standalone = StandaloneClient.of(server.endpoint())) {
-            server.setScript(request -> FakeServer.singleMasterSlotsReply(server.endpoint()));
+            server.setScript(_ -> FakeServer.singleMasterSlotsReply(server.endpoint()));
             var policy = RetryPolicy.DEFAULT;
             var random = new SplittableRandom(1);
             var seeds = List.of(server.endpoint());

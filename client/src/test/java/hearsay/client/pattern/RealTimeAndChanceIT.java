@@ -24,7 +24,7 @@ class RealTimeAndChanceIT {
                         Duration.ofMillis(1),
                         () -> {
                             var thread = Thread.currentThread();
-                            thread.setUncaughtExceptionHandler((failedThread, error) -> {});
+                            thread.setUncaughtExceptionHandler((_, _) -> {});
                             runs.add(thread);
                             throw new IllegalStateException("the first time, and each other");
                         });

@@ -345,7 +345,7 @@ class AttemptTest {
             case Target.OwnerOf(int slot) -> "slot " + slot;
             case Target.Anyone(Endpoint excluded) ->
                     excluded == null ? "anyone" : "anyone but " + excluded;
-            case Target.ReaderOf(int slot, ReadFrom from, Endpoint excluded) ->
+            case Target.ReaderOf(int slot, ReadFrom _, Endpoint excluded) ->
                     "reader of slot " + slot + (excluded == null ? "" : " but " + excluded);
             case Target.Exactly(Endpoint endpoint) -> endpoint.toString();
         };

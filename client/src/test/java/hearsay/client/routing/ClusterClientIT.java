@@ -28,14 +28,14 @@ class ClusterClientIT {
 
     private static final int FOO_SLOT = HashSlot.of("foo");
 
-    private final FakeServer a = new FakeServer(request -> "");
-    private final FakeServer b = new FakeServer(request -> "");
+    private final FakeServer a = new FakeServer(_ -> "");
+    private final FakeServer b = new FakeServer(_ -> "");
     private volatile Endpoint owner = a.endpoint();
 
     @BeforeEach
     void stubDefaultReplies() {
-        stub(a, request -> resp("-ERR not expected"));
-        stub(b, request -> resp("-ERR not expected"));
+        stub(a, _ -> resp("-ERR not expected"));
+        stub(b, _ -> resp("-ERR not expected"));
     }
 
     @AfterEach
@@ -46,8 +46,8 @@ class ClusterClientIT {
 
     @Test
     void follows_moved_and_updates_slot_map() {
-        stub(a, request -> resp("-MOVED " + FOO_SLOT + " " + b.endpoint()));
-        stub(b, request -> "+OK\r\n");
+        stub(a, _ -> resp("-MOVED " + FOO_SLOT + " " + b.endpoint()));
+        stub(b, _ -> "+OK\r\n");
         try (var client = open()) {
             owner = b.endpoint();
             assertThat(client.call("SET", "foo", "1")).isEqualTo(new Reply.Status("OK"));
@@ -61,8 +61,8 @@ class ClusterClientIT {
 
     @Test
     void follows_ask_without_updating_slot_map() {
-        stub(a, request -> resp("-ASK " + FOO_SLOT + " " + b.endpoint()));
-        stub(b, request -> "+OK\r\n");
+        stub(a, _ -> resp("-ASK " + FOO_SLOT + " " + b.endpoint()));
+        stub(b, _ -> "+OK\r\n");
         try (var client = open()) {
             client.call("SET", "foo", "1");
             client.call("SET", "foo", "2");
@@ -84,7 +84,7 @@ class ClusterClientIT {
         try (var client = open()) {
             var script = Script.of("return 1");
             assertThat(client.run(script, List.of("foo"), "x")).isEqualTo(new Reply.Int(1));
-            stub(a, request -> ":2\r\n");
+            stub(a, _ -> ":2\r\n");
             assertThat(client.run(script, List.of("foo"))).isEqualTo(new Reply.Int(2));
         }
         assertThat(commands(a))
@@ -103,7 +103,7 @@ class ClusterClientIT {
                                 "-CLUSTERDOWN The cluster is down",
                                 "-LOADING Redis is loading the dataset in memory",
                                 "+OK"));
-        stub(a, request -> resp(responses.removeFirst()));
+        stub(a, _ -> resp(responses.removeFirst()));
         try (var client = open()) {
             assertThat(client.call("SET", "foo", "1")).isEqualTo(new Reply.Status("OK"));
             assertThat(client.metrics().retries()).isEqualTo(3);
@@ -113,7 +113,7 @@ class ClusterClientIT {
 
     @Test
     void persistent_clusterdown_fails_request_once() {
-        stub(a, request -> resp("-CLUSTERDOWN The cluster is down"));
+        stub(a, _ -> resp("-CLUSTERDOWN The cluster is down"));
         try (var client = open()) {
             assertThatThrownBy(() -> client.call("SET", "foo", "1"))
                     .isInstanceOfSatisfying(
@@ -128,7 +128,7 @@ class ClusterClientIT {
     @Test
     void retries_interrupted_write_only_if_idempotent() {
         var responses = new ArrayList<>(List.of(FakeServer.CLOSE, FakeServer.CLOSE, ":2\r\n"));
-        stub(a, request -> responses.removeFirst());
+        stub(a, _ -> responses.removeFirst());
         try (var client = open()) {
             assertThatThrownBy(() -> client.call("INCR", "foo"))
                     .isInstanceOfSatisfying(
@@ -143,8 +143,8 @@ class ClusterClientIT {
 
     @Test
     void retries_interrupted_read_with_refreshed_slot_map() {
-        stub(a, request -> FakeServer.CLOSE);
-        stub(b, request -> "$1\r\n1\r\n");
+        stub(a, _ -> FakeServer.CLOSE);
+        stub(b, _ -> "$1\r\n1\r\n");
         try (var client = open()) {
             owner = b.endpoint();
             assertThat(client.call("GET", "foo").text()).isEqualTo("1");
@@ -154,8 +154,8 @@ class ClusterClientIT {
 
     @Test
     void write_goes_to_new_master_after_crash() {
-        stub(a, request -> "+OK\r\n");
-        stub(b, request -> "+OK\r\n");
+        stub(a, _ -> "+OK\r\n");
+        stub(b, _ -> "+OK\r\n");
         try (var client = open(a.endpoint(), b.endpoint())) {
             a.close();
             owner = b.endpoint();
@@ -174,7 +174,7 @@ class ClusterClientIT {
 
     @Test
     void reads_and_writes_time_out_without_reply() {
-        stub(a, request -> FakeServer.SILENCE);
+        stub(a, _ -> FakeServer.SILENCE);
         try (var client = open()) {
             var shortTimeout = RequestOptions.NONE.within(new TimeLimit(150));
             assertThatThrownBy(() -> client.call(shortTimeout, "SET", "foo", "1"))
@@ -212,12 +212,12 @@ class ClusterClientIT {
 
     @Test
     void queries_unresponsive_node_last_on_refresh() {
-        stub(a, request -> FakeServer.SILENCE);
-        stub(b, request -> resp("+b"));
+        stub(a, _ -> FakeServer.SILENCE);
+        stub(b, _ -> resp("+b"));
         var shortTimeout = ConnectionSettings.DEFAULT.withTimeouts(1_000, 300);
         try (var client = open(shortTimeout, List.of(a.endpoint(), b.endpoint()))) {
             // From now on A does not reply to anything.
-            a.setScript(request -> FakeServer.SILENCE);
+            a.setScript(_ -> FakeServer.SILENCE);
             owner = b.endpoint();
             assertThatThrownBy(() -> client.call("INCR", "foo"))
                     .hasMessageContaining("no reply from " + a.endpoint());
@@ -229,7 +229,7 @@ class ClusterClientIT {
 
     @Test
     void returns_command_errors_without_retry() {
-        stub(a, request -> resp("-WRONGTYPE Operation against a key holding the wrong kind"));
+        stub(a, _ -> resp("-WRONGTYPE Operation against a key holding the wrong kind"));
         try (var client = open()) {
             assertThat(client.call("GET", "foo").pretty()).startsWith("(error) WRONGTYPE");
             Metrics metrics = client.metrics();
@@ -241,7 +241,7 @@ class ClusterClientIT {
 
     @Test
     void send_to_does_not_follow_moved() {
-        stub(b, request -> resp("-MOVED " + FOO_SLOT + " " + a.endpoint()));
+        stub(b, _ -> resp("-MOVED " + FOO_SLOT + " " + a.endpoint()));
         try (var client = open()) {
             var reply = client.sendTo(b.endpoint(), "GET", "foo").toCompletableFuture().join();
             assertThat(reply.text()).startsWith("MOVED");
@@ -251,12 +251,12 @@ class ClusterClientIT {
 
     @Test
     void routes_unknown_command_by_explicit_key_or_moved() {
-        stub(a, request -> resp("+a"));
-        stub(b, request -> resp("+b"));
+        stub(a, _ -> resp("+a"));
+        stub(b, _ -> resp("+b"));
         try (var client = open()) {
             var byKey = RequestOptions.NONE.routedBy(new byte[] {'f'});
             assertThat(client.call(byKey, "MY.COMMAND", "f").text()).isEqualTo("a");
-            stub(a, request -> resp("-MOVED " + FOO_SLOT + " " + b.endpoint()));
+            stub(a, _ -> resp("-MOVED " + FOO_SLOT + " " + b.endpoint()));
             assertThat(client.call("MY.COMMAND", "foo").text()).isEqualTo("b");
         }
     }
@@ -272,7 +272,7 @@ class ClusterClientIT {
 
     @Test
     void close_fails_in_flight_and_later_requests() {
-        stub(a, request -> FakeServer.SILENCE);
+        stub(a, _ -> FakeServer.SILENCE);
         var client = open();
         var pending = client.send("SET", "foo", "1");
         client.close();

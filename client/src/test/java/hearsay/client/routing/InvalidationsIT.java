@@ -20,8 +20,8 @@ class InvalidationsIT {
 
     @Test
     void tracking_follows_key_to_new_master() throws InterruptedException {
-        try (var oldMaster = new FakeServer(request -> OK);
-                var newMaster = new FakeServer(request -> OK)) {
+        try (var oldMaster = new FakeServer(_ -> OK);
+                var newMaster = new FakeServer(_ -> OK)) {
             oldMaster.setScript(request ->
                     respond(request, FakeServer.singleMasterSlotsReply(oldMaster.endpoint())));
             try (var client = open(oldMaster)) {
@@ -45,8 +45,7 @@ class InvalidationsIT {
 
     @Test
     void follow_fails_when_server_lacks_tracking() {
-        try (var legacyServer =
-                new FakeServer(request -> FakeServer.resp("-ERR unknown command"))) {
+        try (var legacyServer = new FakeServer(_ -> FakeServer.resp("-ERR unknown command"))) {
             try (var client = StandaloneClient.of(legacyServer.endpoint())) {
                 var events = new LinkedBlockingQueue<String>();
                 var invalidations = client.invalidations("page:", recordingListener(events));

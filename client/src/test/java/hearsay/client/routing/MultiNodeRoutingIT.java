@@ -29,15 +29,15 @@ class MultiNodeRoutingIT {
 
     private static final Reply OK = new Reply.Status("OK");
 
-    private final FakeServer a = new FakeServer(request -> "");
-    private final FakeServer b = new FakeServer(request -> "");
-    private final FakeServer c = new FakeServer(request -> "");
+    private final FakeServer a = new FakeServer(_ -> "");
+    private final FakeServer b = new FakeServer(_ -> "");
+    private final FakeServer c = new FakeServer(_ -> "");
 
     @BeforeEach
     void stubRepliesWithNodeName() {
-        stub(a, request -> resp("+A"));
-        stub(b, request -> resp("+B"));
-        stub(c, request -> resp("+C"));
+        stub(a, _ -> resp("+A"));
+        stub(b, _ -> resp("+B"));
+        stub(c, _ -> resp("+C"));
     }
 
     @AfterEach
@@ -76,9 +76,9 @@ class MultiNodeRoutingIT {
     void replica_read_falls_back_to_master() {
         var fromReplica = RequestOptions.NONE.readingFrom(ReadFrom.REPLICA);
         try (var client = open()) {
-            stub(c, request -> resp("-MASTERDOWN Link with MASTER is down"));
+            stub(c, _ -> resp("-MASTERDOWN Link with MASTER is down"));
             assertThat(client.call(fromReplica, "GET", "foo").text()).isEqualTo("B");
-            stub(c, request -> FakeServer.CLOSE);
+            stub(c, _ -> FakeServer.CLOSE);
             assertThat(client.call(fromReplica, "GET", "foo").text()).isEqualTo("B");
             c.close();
             assertThat(client.call(fromReplica, "GET", "foo").text()).isEqualTo("B");
@@ -89,7 +89,7 @@ class MultiNodeRoutingIT {
 
     @Test
     void scatter_mget_returns_values_in_key_order() {
-        stub(b, request -> resp("*2", "+of foo", "+of foo"));
+        stub(b, _ -> resp("*2", "+of foo", "+of foo"));
         try (var client = open()) {
             // bar and hello are in two different slots of A, and foo is requested twice.
             stub(a, request -> resp("*1", "+of " + request.get(1)));
@@ -104,11 +104,11 @@ class MultiNodeRoutingIT {
     @Test
     void scatter_merges_ok_replies_and_sums_counts() {
         try (var client = open()) {
-            stub(a, request -> resp("+OK"));
-            stub(b, request -> resp("+OK"));
+            stub(a, _ -> resp("+OK"));
+            stub(b, _ -> resp("+OK"));
             assertThat(await(client.scatter("MSET", "foo", "1", "bar", "2"))).isEqualTo(OK);
-            stub(a, request -> resp(":1"));
-            stub(b, request -> resp(":1"));
+            stub(a, _ -> resp(":1"));
+            stub(b, _ -> resp(":1"));
             for (var command : List.of("DEL", "UNLINK", "EXISTS", "TOUCH"))
                 assertThat(await(client.scatter(command, "foo", "bar")))
                         .isEqualTo(new Reply.Int(2));
@@ -120,13 +120,13 @@ class MultiNodeRoutingIT {
     @Test
     void scatter_reports_partial_execution() {
         try (var client = open()) {
-            stub(a, request -> resp(":1"));
-            stub(b, request -> FakeServer.CLOSE);
+            stub(a, _ -> resp(":1"));
+            stub(b, _ -> FakeServer.CLOSE);
             assertThatThrownBy(() -> await(client.scatter("DEL", "foo", "bar")))
                     .hasCauseInstanceOf(RequestFailed.class)
                     .hasMessageContaining("1 of 2 parts were executed")
                     .hasMessageContaining("it may have been executed");
-            stub(b, request -> resp("-OOM command not allowed when used memory > 'maxmemory'."));
+            stub(b, _ -> resp("-OOM command not allowed when used memory > 'maxmemory'."));
             assertThat(await(client.scatter("DEL", "foo", "bar")).text()).startsWith("OOM");
         }
     }
@@ -191,7 +191,7 @@ class MultiNodeRoutingIT {
 
     @Test
     void blocking_commands_reuse_dedicated_connection() {
-        stub(b, request -> resp("*2", "+foo", "+1"));
+        stub(b, _ -> resp("*2", "+foo", "+1"));
         try (var client = open()) {
             for (int i = 0; i < 5; i++)
                 assertThat(client.call("BLPOP", "foo", "1").items()).hasSize(2);
@@ -202,7 +202,7 @@ class MultiNodeRoutingIT {
     @Test
     void blocking_command_waits_when_pool_is_exhausted() {
         var count = new AtomicInteger();
-        stub(b, request -> count.incrementAndGet() == 1 ? "" : resp("*2", "+foo", "+1"));
+        stub(b, _ -> count.incrementAndGet() == 1 ? "" : resp("*2", "+foo", "+1"));
         var settings = ConnectionSettings.DEFAULT.withOwnMax(1);
         try (var client = open(settings)) {
             var shortTimeout = RequestOptions.NONE.within(new TimeLimit(200));
@@ -240,8 +240,8 @@ class MultiNodeRoutingIT {
     void session_returns_and_counts_moved_reply() {
         var moved = "MOVED 12182 " + a.endpoint();
         try (var client = open()) {
-            stub(b, request -> resp("-" + moved));
-            stub(a, request -> resp("+A"));
+            stub(b, _ -> resp("-" + moved));
+            stub(a, _ -> resp("+A"));
             try (var session = await(client.session("foo"))) {
                 assertThat(session.call("WATCH", "foo").text()).isEqualTo(moved);
             }
@@ -280,7 +280,7 @@ class MultiNodeRoutingIT {
                                 "-CLUSTERDOWN The cluster is down",
                                 "-ASK 12182 " + a.endpoint(),
                                 "+B"));
-        stub(b, request -> resp(String.valueOf(responses.poll())));
+        stub(b, _ -> resp(String.valueOf(responses.poll())));
         try (var client = open()) {
             client.call("SET", "foo", "1");
             var metrics = client.metrics();

@@ -125,7 +125,7 @@ class RealClusterIT {
     void resubscribes_to_sharded_channel_after_slot_migration() {
         var messages = new LinkedBlockingQueue<String>();
         Subscriber.Listener listener =
-                (channel, message) -> messages.add(new String(message, StandardCharsets.UTF_8));
+                (_, message) -> messages.add(new String(message, StandardCharsets.UTF_8));
         var subscriber = client.subscriber(listener);
         await(subscriber.subscribeSharded("orders"));
         int slot = HashSlot.of("orders".getBytes(StandardCharsets.UTF_8));

@@ -79,7 +79,7 @@ class RealSentinelIT {
             eventually(() -> client.call("WAIT", "2", "100").equals(new Reply.Int(2)));
             BlockingQueue<String> messages = new LinkedBlockingQueue<>();
             Subscriber.Listener listener =
-                    (channel, message) -> messages.add(new String(message, StandardCharsets.UTF_8));
+                    (_, message) -> messages.add(new String(message, StandardCharsets.UTF_8));
             await(client.subscriber(listener).subscribe("news"));
 
             servers.kill(master);

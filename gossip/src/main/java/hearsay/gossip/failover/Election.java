@@ -108,8 +108,8 @@ public final class Election {
                 switch (state) {
                     case AwaitingVotes votes -> votes.epoch();
                     case Expired expired -> expired.epoch();
-                    case Idle idle -> 0;
-                    case Delayed delayed -> 0;
+                    case Idle _ -> 0;
+                    case Delayed _ -> 0;
                 };
         if (ownEpoch == 0 || claimedEpoch < ownEpoch || !rules.restartsOvertakenElection())
             return List.of();
@@ -127,7 +127,7 @@ public final class Election {
         if (isDataTooOld(inputs))
             return logStall(CantFailoverReason.DATA_AGE, 0, inputs, nowMillis);
         return switch (state) {
-            case Idle idle -> schedule(inputs, nowMillis);
+            case Idle _ -> schedule(inputs, nowMillis);
             case Delayed delayed -> waitForStart(delayed, inputs, nowMillis);
             case AwaitingVotes votes -> waitForVotes(votes, inputs, nowMillis);
             case Expired expired -> waitForRetry(expired, inputs, nowMillis);

@@ -87,7 +87,7 @@ public final class ManualFailover {
     /// Returns whether the attempt has timed out, in which case the caller must [#reset] it.
     public boolean isTimedOut(long nowMillis) {
         return switch (state) {
-            case State.None none -> false;
+            case State.None _ -> false;
             case State.AwaitingOffset waiting -> waiting.deadlineMillis() < nowMillis;
             case State.CatchingUp catchingUp -> catchingUp.deadlineMillis() < nowMillis;
             case State.Ready ready -> ready.deadlineMillis() < nowMillis;

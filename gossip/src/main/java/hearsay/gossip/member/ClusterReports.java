@@ -175,7 +175,7 @@ final class ClusterReports {
         Map<NodeId, List<Node>> byShard = new LinkedHashMap<>();
         for (Node node : state.view.nodes) {
             if (node.isInHandshake()) continue;
-            byShard.computeIfAbsent(node.shardId(), id -> new ArrayList<>()).add(node);
+            byShard.computeIfAbsent(node.shardId(), _ -> new ArrayList<>()).add(node);
         }
         var shards = new ArrayList<Shard>();
         for (List<Node> nodes : byShard.values()) {

@@ -112,7 +112,7 @@ final class FailoverCoordinator {
         for (Election.Effect effect : state.election.on(event, state.now)) {
             switch (effect) {
                 case Election.Effect.RecordEvent(var logEvent) -> state.out.log(logEvent);
-                case Election.Effect.AnnounceOffset announce -> heartbeats.broadcastPong(true);
+                case Election.Effect.AnnounceOffset _ -> heartbeats.broadcastPong(true);
                 case Election.Effect.RequestVotes(long epoch) -> requestVotes(epoch);
                 case Election.Effect.Promote(long epoch) -> promote(epoch);
             }

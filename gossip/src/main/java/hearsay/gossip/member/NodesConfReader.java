@@ -238,7 +238,7 @@ final class NodesConfReader {
     private long parseLong(String text, String expected) throws CorruptFileException {
         try {
             return Long.parseLong(text);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw corruptFileError("expected " + expected + ", found \"" + text + "\"");
         }
     }

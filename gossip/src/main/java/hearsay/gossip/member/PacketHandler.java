@@ -83,8 +83,8 @@ final class PacketHandler {
             case VoteRequest request -> onVoteRequest(sender, request.header());
             case Vote vote -> onVote(sender, vote.header());
             case Update update -> heartbeatHandler.onUpdate(update);
-            case ManualFailoverStart start -> onManualFailoverStart(sender);
-            case BusMessage.Module module -> {}
+            case ManualFailoverStart _ -> onManualFailoverStart(sender);
+            case BusMessage.Module _ -> {}
         }
     }
 
@@ -187,7 +187,7 @@ final class PacketHandler {
         }
         long timeout = state.settings.nodeTimeoutMillis();
         switch (VotingRules.evaluate(state.view, candidate, request, timeout, state.now)) {
-            case Verdict.NotAVoter none -> {}
+            case Verdict.NotAVoter _ -> {}
             case Verdict.Denied(String reason, boolean isStale) -> {
                 state.out.log(new ClusterLogEvent.VoteDenied(candidate.name(), reason));
                 if (isStale && state.view.rules.sendsUpdateOnDenial())

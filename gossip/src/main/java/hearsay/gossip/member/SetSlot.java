@@ -65,7 +65,7 @@ public record SetSlot(int slot, Action action, String node, long timeoutMillis) 
             long timeout = Long.parseLong(args.get(1));
             if (timeout < 0) throw new ClusterCommandException("timeout is negative");
             return timeout;
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw new ClusterCommandException("timeout is not an integer or out of range");
         }
     }

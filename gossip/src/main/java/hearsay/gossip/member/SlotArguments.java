@@ -15,7 +15,7 @@ public final class SlotArguments {
         try {
             long slot = Long.parseLong(text);
             if (Slot.isValid(slot)) return (int) slot;
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             // Reported below.
         }
         throw new ClusterCommandException("Invalid or out of range slot");

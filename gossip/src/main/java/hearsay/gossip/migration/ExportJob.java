@@ -72,12 +72,12 @@ public final class ExportJob extends MigrationJob {
                 notice("Slot migration %s snapshot finished, starting streaming.");
             }
             case MigrationEvent.Received(var message) -> onMessage(message);
-            case MigrationEvent.Ticked ticked -> onTick(limits);
+            case MigrationEvent.Ticked _ -> onTick(limits);
             case MigrationEvent.LinkClosed() -> onLinkClosed();
-            case MigrationEvent.TopologyChanged(boolean isMaster, var owner) -> onOwner(owner);
+            case MigrationEvent.TopologyChanged(boolean _, var owner) -> onOwner(owner);
             case MigrationEvent.Aborted(String reason) -> fail(reason);
             case MigrationEvent.Cancelled() -> finish(MigrationState.CANCELLED, "");
-            case MigrationEvent.FinishReported reported -> {}
+            case MigrationEvent.FinishReported _ -> {}
         }
     }
 

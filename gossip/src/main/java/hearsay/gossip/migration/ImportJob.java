@@ -70,9 +70,9 @@ public final class ImportJob extends MigrationJob {
             case MigrationEvent.Cancelled() -> cleanUp(MigrationState.CANCELLED, "");
             case MigrationEvent.FinishReported(boolean isSuccess, String message) ->
                     finish(isSuccess ? MigrationState.SUCCESS : MigrationState.FAILED, message);
-            case MigrationEvent.Connected connected -> {}
-            case MigrationEvent.Replied replied -> {}
-            case MigrationEvent.SnapshotWritten written -> {}
+            case MigrationEvent.Connected _ -> {}
+            case MigrationEvent.Replied _ -> {}
+            case MigrationEvent.SnapshotWritten _ -> {}
         }
     }
 

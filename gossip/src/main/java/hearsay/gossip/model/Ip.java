@@ -20,7 +20,7 @@ public final class Ip {
         if (!IPV6_PATTERN.matcher(text).matches()) return null;
         try {
             return formatV6(InetAddress.getByName(text).getAddress());
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             return null;
         }
     }

@@ -51,9 +51,9 @@ public final class PacketWriter {
             case BusMessage.Publish publish -> write(publish.channel(), publish.message());
             case BusMessage.PublishShard publish -> write(publish.channel(), publish.message());
             case BusMessage.Module module -> write(module);
-            case BusMessage.VoteRequest request -> {}
-            case BusMessage.Vote vote -> {}
-            case BusMessage.ManualFailoverStart start -> {}
+            case BusMessage.VoteRequest _ -> {}
+            case BusMessage.Vote _ -> {}
+            case BusMessage.ManualFailoverStart _ -> {}
         }
         return packet;
     }
@@ -65,16 +65,16 @@ public final class PacketWriter {
                     case BusMessage.Ping ping -> length(ping.gossip(), ping.extensions());
                     case BusMessage.Pong pong -> length(pong.gossip(), pong.extensions());
                     case BusMessage.Meet meet -> length(meet.gossip(), meet.extensions());
-                    case BusMessage.Fail fail -> PacketLayout.ID_BYTES;
-                    case BusMessage.Update update -> PacketLayout.UPDATE_BYTES;
+                    case BusMessage.Fail _ -> PacketLayout.ID_BYTES;
+                    case BusMessage.Update _ -> PacketLayout.UPDATE_BYTES;
                     case BusMessage.Publish publish -> length(publish.channel(), publish.message());
                     case BusMessage.PublishShard publish ->
                             length(publish.channel(), publish.message());
                     case BusMessage.Module module ->
                             PacketLayout.MODULE_DATA + module.payload().bytes().length;
-                    case BusMessage.VoteRequest request -> 0;
-                    case BusMessage.Vote vote -> 0;
-                    case BusMessage.ManualFailoverStart start -> 0;
+                    case BusMessage.VoteRequest _ -> 0;
+                    case BusMessage.Vote _ -> 0;
+                    case BusMessage.ManualFailoverStart _ -> 0;
                 };
     }
 

@@ -260,7 +260,7 @@ class ElectionTest {
     }
 
     private void claim(long epoch) {
-        var unused =
+        var _ =
                 election.on(
                         new Election.Event.EpochClaimed(new LoggedNodeName(B, ""), epoch), START);
     }

@@ -168,7 +168,7 @@ public final class MemberCluster {
     /// `maxDelayMillis`.
     public void setLossAndDelay(double lossProbability, int maxDelayMillis) {
         network.rule =
-                (from, to, message) ->
+                (_, _, _) ->
                         random.nextDouble() < lossProbability
                                 ? MemberNetwork.LOST
                                 : 1 + random.nextInt(maxDelayMillis);
@@ -176,7 +176,7 @@ public final class MemberCluster {
 
     /// Drops all messages of this type, and no others.
     public void dropMessages(Class<? extends BusMessage> type) {
-        network.rule = (from, to, message) -> type.isInstance(message) ? MemberNetwork.LOST : 1;
+        network.rule = (_, _, message) -> type.isInstance(message) ? MemberNetwork.LOST : 1;
     }
 
     // ---- Queries. ----

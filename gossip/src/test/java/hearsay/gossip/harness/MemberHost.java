@@ -148,25 +148,25 @@ public final class MemberHost {
                 savedConf = conf.text();
                 if (sync) syncedConf = savedConf;
             }
-            case Effect.AwaitSaved awaited -> on(new Event.Saved());
+            case Effect.AwaitSaved _ -> on(new Event.Saved());
             case Effect.ReplicateFrom(NodeId master, Address masterAddress) -> {
                 replicationSource = master;
                 assertAddress(masterAddress);
             }
-            case Effect.ForgetOffset forget -> offset = 0;
-            case Effect.BecomeMaster become -> replicationSource = null;
+            case Effect.ForgetOffset _ -> offset = 0;
+            case Effect.BecomeMaster _ -> replicationSource = null;
             case Effect.DropKeysInSlots(SlotSet slots) -> droppedSlots = droppedSlots.union(slots);
-            case Effect.DropAllKeys all -> offset = 0;
-            case Effect.CheckKeys check -> {}
-            case Effect.PauseClients pause -> {
+            case Effect.DropAllKeys _ -> offset = 0;
+            case Effect.CheckKeys _ -> {}
+            case Effect.PauseClients _ -> {
                 paused = true;
                 cluster.schedule(0, () -> on(new Event.OffsetUpdated(offset)));
             }
-            case Effect.ResumeClients resume -> paused = false;
+            case Effect.ResumeClients _ -> paused = false;
             case Effect.AwaitOffset(long awaited) -> awaitedOffset = awaited;
             case Effect.Publish publish -> published.add(publish);
-            case Effect.SlotsChanged changed -> {}
-            case Effect.StateChanged changed -> {}
+            case Effect.SlotsChanged _ -> {}
+            case Effect.StateChanged _ -> {}
             case Effect.RecordEvent(var event) -> {
                 if (event.level() != Level.UNLOGGED) eventLog.add(event.line());
                 cluster.log(this, event.level() + " " + event.line());

@@ -45,7 +45,7 @@ public final class MemberNetwork {
 
     MemberNetwork(MemberCluster cluster) {
         this.cluster = cluster;
-        this.rule = (from, to, message) -> 1 + cluster.random.nextInt(3);
+        this.rule = (_, _, _) -> 1 + cluster.random.nextInt(3);
     }
 
     void open(MemberHost from, long link, Address address) {

@@ -70,7 +70,7 @@ class FailoverCoordinatorTest {
     @DisplayName("36: a vote is saved to disk before it is sent")
     void voter_persists_vote_before_sending_it() {
         var cluster = MemberCluster.createFormed(3, 3, 1, SETTINGS);
-        cluster.setNetworkRule((from, to, message) -> {
+        cluster.setNetworkRule((from, _, message) -> {
             if (message instanceof BusMessage.Vote) {
                 assertThat(from.syncedConf)
                         .contains("lastVoteEpoch " + message.header().currentEpoch());

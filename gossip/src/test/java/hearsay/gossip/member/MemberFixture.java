@@ -234,7 +234,7 @@ final class MemberFixture {
     static <M extends BusMessage> List<M> sentMessages(List<Effect> effects, Class<M> type) {
         var messages = new ArrayList<M>();
         for (Effect effect : effects) {
-            if (effect instanceof Effect.Send(long link, BusMessage message)
+            if (effect instanceof Effect.Send(long _, BusMessage message)
                     && type.isInstance(message)) {
                 messages.add(type.cast(message));
             }

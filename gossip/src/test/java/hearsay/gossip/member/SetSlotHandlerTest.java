@@ -352,13 +352,13 @@ class SetSlotHandlerTest {
         // it.
         set(target, "0 IMPORTING " + id(source));
         cluster.setNetworkRule(
-                (from, to, message) -> from == target && to == third ? MemberNetwork.LOST : 1);
+                (from, to, _) -> from == target && to == third ? MemberNetwork.LOST : 1);
         set(target, "0 NODE " + id(target));
         set(source, "0 NODE " + id(target));
         cluster.run(300);
         assertThat(third.member().ownerOf(SLOT)).isEqualTo(source.id());
         var staleUpdateSent = new boolean[1];
-        cluster.setNetworkRule((from, to, message) -> {
+        cluster.setNetworkRule((from, _, message) -> {
             boolean updatesSlot = message instanceof Update update && update.slots().contains(SLOT);
             staleUpdateSent[0] |= updatesSlot && from == third;
             return 1;
@@ -382,7 +382,7 @@ class SetSlotHandlerTest {
         // All messages from the target to the source are lost, so the source must learn of it from
         // the others.
         cluster.setNetworkRule(
-                (from, to, message) -> from == target && to == source ? MemberNetwork.LOST : 1);
+                (from, to, _) -> from == target && to == source ? MemberNetwork.LOST : 1);
         cluster.run(5_000);
         assertThat(source.member().ownerOf(SLOT)).isEqualTo(target.id());
         assertThat(third.eventLog)
@@ -439,8 +439,8 @@ class SetSlotHandlerTest {
 
     private List<Effect> applyFromMaster(MemberHost replica, String text) {
         var member = replica.member();
-        var request = member.parseSetSlot(List.of(text.split(" ")), slot -> 0, true);
-        return member.setSlot(request, slot -> 0, true, cluster.now());
+        var request = member.parseSetSlot(List.of(text.split(" ")), _ -> 0, true);
+        return member.setSlot(request, _ -> 0, true, cluster.now());
     }
 
     private List<Effect> applySetSlot(MemberHost host, int keys, String text) {
@@ -448,12 +448,12 @@ class SetSlotHandlerTest {
     }
 
     private static List<Effect> setSlot(Member member, int keys, String text, long now) {
-        var request = member.parseSetSlot(List.of(text.split(" ")), slot -> keys, false);
-        return member.setSlot(request, slot -> keys, false, now);
+        var request = member.parseSetSlot(List.of(text.split(" ")), _ -> keys, false);
+        return member.setSlot(request, _ -> keys, false, now);
     }
 
     private static SetSlot parse(MemberHost host, String text) {
-        return host.member().parseSetSlot(List.of(text.split(" ")), slot -> 0, false);
+        return host.member().parseSetSlot(List.of(text.split(" ")), _ -> 0, false);
     }
 
     private static void assertRejected(

@@ -30,7 +30,7 @@ class UnknownSenderFuzzTest {
                 if (message instanceof BusMessage.Meet) continue;
                 fixture.on(new Event.Received(-99, message));
                 delivered++;
-            } catch (MalformedPacketException ignored) {
+            } catch (MalformedPacketException _) {
                 continue;
             }
         }

@@ -100,8 +100,8 @@ final class VersionedCluster {
     }
 
     List<Effect> setSlot(int slot, String action, NodeId other) {
-        var request = member.parseSetSlot(List.of("" + slot, action, other.hex()), s -> 0, false);
-        return fixture.runCommand(m -> m.setSlot(request, s -> 0, false, fixture.now));
+        var request = member.parseSetSlot(List.of("" + slot, action, other.hex()), _ -> 0, false);
+        return fixture.runCommand(m -> m.setSlot(request, _ -> 0, false, fixture.now));
     }
 
     /// Silences a peer, and has C broadcast FAIL about it.

@@ -162,8 +162,8 @@ final class ScaleWorld {
             switch (effect) {
                 case Effect.Send(long link, var message) -> send(host, link, message);
                 case Effect.OpenLink(long link, var address) -> open(host, link, address);
-                case Effect.RecordEvent eventLog -> logLineCount++;
-                case Effect.Save save -> saveCount++;
+                case Effect.RecordEvent _ -> logLineCount++;
+                case Effect.Save _ -> saveCount++;
                 case Effect.CloseLink close ->
                         throw new AssertionError(host.address + " closes " + close.link());
                 default -> {}

@@ -145,7 +145,7 @@ class PacketTest {
             BusMessage message;
             try {
                 message = reader.read(packet);
-            } catch (MalformedPacketException ignored) {
+            } catch (MalformedPacketException _) {
                 continue;
             }
             parsed++;

@@ -60,7 +60,7 @@ public record AclFile(Map<String, Rights> users, String errors) {
         List<String> rules;
         try {
             rules = RuleParser.joinSelectors(tokens);
-        } catch (InvalidRuleException e) {
+        } catch (InvalidRuleException _) {
             errors.append(location).append(": Unmatched parenthesis in selector definition. ");
             return;
         }

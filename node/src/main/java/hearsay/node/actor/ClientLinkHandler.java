@@ -124,7 +124,7 @@ public final class ClientLinkHandler implements LinkListener {
         byte[] buffer;
         try {
             buffer = requests.ensureWritable(length);
-        } catch (ProtocolException | OutOfMemoryError error) {
+        } catch (ProtocolException | OutOfMemoryError _) {
             server.log()
                     .warning(
                             "Closing client: not enough memory for its request: "

@@ -23,7 +23,7 @@ record DeferredNodesConfWriter(AtomicFile file, ActorRef<Response> replyTo)
         file.disk()
                 .background()
                 .submit(sync ? List.of(step, step) : List.of())
-                .whenComplete((done, failure) ->
+                .whenComplete((_, failure) ->
                         replyTo.tell(
                                 failure == null
                                         ? new Saved()

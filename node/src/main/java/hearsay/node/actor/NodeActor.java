@@ -197,7 +197,7 @@ public final class NodeActor {
             node.announceReady();
             return Behaviors.receive(Message.class)
                     .onAnyMessage(node::on)
-                    .onSignal(PostStop.class, stopped -> node.onStop(cron))
+                    .onSignal(PostStop.class, _ -> node.onStop(cron))
                     .build();
         });
     }

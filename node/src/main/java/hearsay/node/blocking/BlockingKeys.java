@@ -81,7 +81,7 @@ public final class BlockingKeys<W> {
         var dbKeys = new ArrayList<DbKey>(keys.size());
         for (var key : keys) {
             var dbKey = new DbKey(database, new Bytes(key));
-            var queue = queues.computeIfAbsent(dbKey, p -> new WaitQueue<>());
+            var queue = queues.computeIfAbsent(dbKey, _ -> new WaitQueue<>());
             if (!queue.waiters.add(waiter)) continue;
             if (wakeOnDelete) queue.wakeOnDelete++;
             dbKeys.add(dbKey);
@@ -182,9 +182,9 @@ public final class BlockingKeys<W> {
     /// Returns whether any client, on any key, waits for a value of this type.
     private boolean isTypeAwaited(Value value) {
         return switch (value) {
-            case ListValue list -> listWaiterCount > 0;
-            case SortedSetValue set -> sortedSetWaiterCount > 0;
-            case StreamValue stream -> streamWaiterCount > 0;
+            case ListValue _ -> listWaiterCount > 0;
+            case SortedSetValue _ -> sortedSetWaiterCount > 0;
+            case StreamValue _ -> streamWaiterCount > 0;
             default -> false;
         };
     }

@@ -106,7 +106,7 @@ public record CertificateAuthority(Identity identity) {
         try {
             certificate.verify(identity.certificate().getPublicKey());
             return true;
-        } catch (GeneralSecurityException e) {
+        } catch (GeneralSecurityException _) {
             return false;
         }
     }

@@ -38,7 +38,7 @@ public record CertificateDirectory(Path path) {
                     Identity.parse(
                             Files.readString(certificatePath(name), US_ASCII),
                             Files.readString(keyPath(name), US_ASCII)));
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             return Optional.empty();
         } catch (IllegalArgumentException malformed) {
             throw new IOException(certificatePath(name) + ": " + malformed.getMessage(), malformed);

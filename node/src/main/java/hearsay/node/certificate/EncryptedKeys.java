@@ -90,7 +90,7 @@ final class EncryptedKeys {
         Object cipher;
         try {
             cipher = CipherFactory.createContentCipher(false, secret, algorithm);
-        } catch (IllegalArgumentException unknown) {
+        } catch (IllegalArgumentException _) {
             throw unsupported(algorithm);
         }
         if (!(cipher instanceof BufferedBlockCipher blockCipher)) throw unsupported(algorithm);

@@ -67,7 +67,7 @@ public record Identity(List<X509Certificate> chain, PrivateKey key) {
         try {
             signature.initVerify(publicKey);
             return signature.verify(signatureBytes);
-        } catch (InvalidKeyException | SignatureException keyTypeMismatch) {
+        } catch (InvalidKeyException | SignatureException _) {
             return false;
         }
     }

@@ -100,7 +100,7 @@ public final class Pem {
         } catch (CertificateException parseError) {
             try {
                 return new UnnamedCertificate(encoded);
-            } catch (IOException | RuntimeException malformed) {
+            } catch (IOException | RuntimeException _) {
                 throw parseError;
             }
         }

@@ -231,7 +231,7 @@ public final class Membership {
 
     /// Runs `callback` once all decisions made so far are persisted.
     public void whenSaved(Runnable callback) {
-        effects.whenDrained(succeeded -> callback.run());
+        effects.whenDrained(_ -> callback.run());
     }
 
     /// Delivers all events queued during a save before executing their effects, so that one more
@@ -334,9 +334,9 @@ public final class Membership {
     private static boolean precedesSave(Effect effect) {
         return switch (effect) {
             case Effect.RecordEvent(var event) -> !(event instanceof ClusterLogEvent.VoteGranted);
-            case Effect.ReplicateFrom follow -> true;
-            case Effect.ForgetOffset forget -> true;
-            case Effect.BecomeMaster promotion -> true;
+            case Effect.ReplicateFrom _ -> true;
+            case Effect.ForgetOffset _ -> true;
+            case Effect.BecomeMaster _ -> true;
             default -> false;
         };
     }
@@ -364,7 +364,7 @@ public final class Membership {
                 return true;
             }
             case Effect.AwaitSaved() -> isAwaitingSave = true;
-            case Effect.ReplicateFrom(var master, var address) -> actions.replicateFrom(address);
+            case Effect.ReplicateFrom(_, var address) -> actions.replicateFrom(address);
             case Effect.ForgetOffset() -> actions.forgetOffset();
             case Effect.BecomeMaster() -> actions.becomeMaster();
             case Effect.CheckKeys() -> actions.checkKeys();
@@ -386,7 +386,7 @@ public final class Membership {
                 actions.onSlotsChanged(slots);
                 haveRoutesChanged = true;
             }
-            case Effect.StateChanged(boolean ok) -> haveRoutesChanged = true;
+            case Effect.StateChanged(boolean _) -> haveRoutesChanged = true;
             case Effect.RecordEvent(var event) -> log.logEvent(event);
         }
         return false;

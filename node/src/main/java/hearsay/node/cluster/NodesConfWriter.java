@@ -24,6 +24,6 @@ public interface NodesConfWriter {
 
     /// Writes and syncs the text before it returns, for a process that is about to exit.
     default void writeAtExit(String nodesConf) throws IOException {
-        var unused = tryWrite(nodesConf);
+        var _ = tryWrite(nodesConf);
     }
 }

@@ -17,16 +17,16 @@ public final class ByteStrings {
         if (isAscii(byteString)) return byteString;
         try {
             return decodeUtf8(byteString);
-        } catch (CharacterCodingException notUtf8) {
+        } catch (CharacterCodingException _) {
             return byteString;
         }
     }
 
     public static boolean isUtf8(String byteString) {
         try {
-            var unused = decodeUtf8(byteString);
+            var _ = decodeUtf8(byteString);
             return true;
-        } catch (CharacterCodingException notUtf8) {
+        } catch (CharacterCodingException _) {
             return false;
         }
     }

@@ -18,7 +18,7 @@ public final class ConfigNumbers {
         if (endOfDigits(text, first) != text.length()) return OptionalLong.empty();
         try {
             return OptionalLong.of(Long.parseLong(text));
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return OptionalLong.empty();
         }
     }
@@ -61,7 +61,7 @@ public final class ConfigNumbers {
         try {
             return OptionalLong.of(
                     Long.parseLong((negative ? "-" : "") + text.substring(pos), radix));
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return OptionalLong.of(negative ? Long.MIN_VALUE : Long.MAX_VALUE);
         }
     }
@@ -70,7 +70,7 @@ public final class ConfigNumbers {
         if (digits.isEmpty()) return 0;
         try {
             return Long.parseUnsignedLong(digits);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return -1;
         }
     }

@@ -60,7 +60,7 @@ public final class ConfigRewriter {
             String option =
                     Optional.ofNullable(directiveName(ConfigTokenizer.split(line.text())))
                             .orElseThrow();
-            linesByOption.computeIfAbsent(option, key -> new ArrayList<>()).add(line);
+            linesByOption.computeIfAbsent(option, _ -> new ArrayList<>()).add(line);
         }
         for (String name : List.copyOf(rewriter.lineIndexesByName.keySet())) {
             if (name.startsWith(SENTINEL_PREFIX) && !linesByOption.containsKey(name))
@@ -82,7 +82,7 @@ public final class ConfigRewriter {
             lines.add("# ??? " + line);
             return;
         }
-        lineIndexesByName.computeIfAbsent(name, key -> new ArrayList<>()).add(lines.size());
+        lineIndexesByName.computeIfAbsent(name, _ -> new ArrayList<>()).add(lines.size());
         lines.add(line);
     }
 

@@ -89,7 +89,7 @@ public record DiskConfigFiles(Path baseDirectory, InputStream input) implements 
                     matches.add(prefix + name);
                 }
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             return List.of();
         }
         return matches;

@@ -43,7 +43,7 @@ public record HostPort(String host, int port) {
         @Override
         public List<Line> toConfigLines(
                 String name, Optional<HostPort> value, Optional<HostPort> defaultValue) {
-            return value.map(master -> List.of(new Line(name + " " + format(value), true)))
+            return value.map(_ -> List.of(new Line(name + " " + format(value), true)))
                     .orElse(List.of());
         }
     }

@@ -106,14 +106,13 @@ public final class RedisConf {
     /// Reads a node's configuration, assuming that all versions have the same commands.
     public static LoadedConfig read(
             CommandLine commandLine, ConfigFiles files, Predicate<String> isCommand) {
-        return read(commandLine, files, (version, name) -> isCommand.test(name));
+        return read(commandLine, files, (_, name) -> isCommand.test(name));
     }
 
     /// Reads a Sentinel's configuration, which may also contain `sentinel` lines.
     public static LoadedConfig readSentinel(
             CommandLine commandLine, ConfigFiles files, Predicate<String> isCommand) {
-        return new RedisConf(files, (version, name) -> isCommand.test(name), true)
-                .read(commandLine);
+        return new RedisConf(files, (_, name) -> isCommand.test(name), true).read(commandLine);
     }
 
     /// Returns Redis' fatal error for a line, plus its location. Unlike Redis, it redacts

@@ -407,7 +407,7 @@ public final class Settings {
     private void rollBack(ChangeListener listener) {
         try {
             listener.listener.accept(this);
-        } catch (ConfigException ignored) {
+        } catch (ConfigException _) {
             // The rejected value never took effect, so the listener still has the old one.
             return;
         }

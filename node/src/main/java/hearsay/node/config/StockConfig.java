@@ -41,7 +41,7 @@ public record StockConfig(ServerVersion version) {
                 value = isFirst ? parsed : directive.merge(value, parsed);
                 isFirst = false;
             }
-        } catch (ConfigException refused) {
+        } catch (ConfigException _) {
             return Optional.empty();
         }
         return Optional.of(directive.format(value));

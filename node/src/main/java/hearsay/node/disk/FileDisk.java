@@ -37,7 +37,7 @@ public final class FileDisk implements Disk {
         try {
             Files.readAttributes(FileNames.toPath(path), BasicFileAttributes.class);
             return true;
-        } catch (NoSuchFileException missing) {
+        } catch (NoSuchFileException _) {
             return false;
         } catch (FileSystemException error) {
             throw withErrnoMessage(error);
@@ -87,7 +87,7 @@ public final class FileDisk implements Disk {
         try {
             for (var executor : executors)
                 executor.awaitTermination(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -267,10 +267,10 @@ public final class FileDisk implements Disk {
     private static IOException withErrnoMessage(FileSystemException error) {
         var reason =
                 switch (error) {
-                    case NoSuchFileException missing -> "No such file or directory";
-                    case AccessDeniedException denied -> "Permission denied";
-                    case NotDirectoryException notDirectory -> "Not a directory";
-                    case DirectoryNotEmptyException notEmpty -> "Directory not empty";
+                    case NoSuchFileException _ -> "No such file or directory";
+                    case AccessDeniedException _ -> "Permission denied";
+                    case NotDirectoryException _ -> "Not a directory";
+                    case DirectoryNotEmptyException _ -> "Directory not empty";
                     default -> error.getReason() == null ? "Input/output error" : error.getReason();
                 };
         return new IOException(reason, error);

@@ -67,7 +67,7 @@ public final class FileNames {
     public static Path workingDirectory() {
         try {
             if (Files.exists(PROC_SELF_CWD)) return PROC_SELF_CWD.toRealPath();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The directory has been deleted, so fall back to the name that the JVM knows.
             return Path.of("").toAbsolutePath();
         }

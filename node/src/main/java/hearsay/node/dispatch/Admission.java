@@ -65,7 +65,7 @@ final class Admission {
     private final Supplier<String> busyError;
     private final Supplier<@Nullable String> masterRedirect;
     private final Authenticator authenticator;
-    private Routing routing = (session, command, request) -> null;
+    private Routing routing = (_, _, _) -> null;
     private boolean redirected;
 
     /// @param diskError returns the error for a session's writes while [Condition#DISK_ERROR] holds

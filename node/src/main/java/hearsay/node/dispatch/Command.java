@@ -103,7 +103,7 @@ public final class Command {
     /// Creates a container command, whose first argument selects a subcommand.
     public static Command container(String name, int arity, String flags, Command... subcommands) {
         Handler failingHandler =
-                call -> {
+                _ -> {
                     throw new IllegalStateException(name + " without a subcommand");
                 };
         return container(name, arity, flags, failingHandler, subcommands);
@@ -425,7 +425,7 @@ public final class Command {
         if (specs.size() > 1) return -1;
         var spec = specs.getFirst();
         return spec.begin() instanceof KeySpec.Begin.Index(int position)
-                        && spec.find() instanceof KeySpec.Find.Range(int last, int step, int limit)
+                        && spec.find() instanceof KeySpec.Find.Range(int last, int _, int _)
                         && last == 0
                 ? position
                 : -1;

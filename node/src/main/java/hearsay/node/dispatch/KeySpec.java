@@ -117,8 +117,8 @@ public record KeySpec(Begin begin, Find find, List<String> flags) {
         return switch (find) {
             case Find.Range range -> forEachInRange(request, first, range, visitor);
             case Find.KeyCount number -> forEachCountedKey(request, first, number, visitor);
-            case Find.Unknown unknown -> false;
-            case Find.SortStore storeIndex -> false;
+            case Find.Unknown _ -> false;
+            case Find.SortStore _ -> false;
         };
     }
 
@@ -133,7 +133,7 @@ public record KeySpec(Begin begin, Find find, List<String> flags) {
         return switch (begin) {
             case Begin.Index index -> index.position() < request.count() ? index.position() : -1;
             case Begin.Keyword keyword -> indexAfterKeyword(request, keyword);
-            case Begin.Unknown unknown -> -1;
+            case Begin.Unknown _ -> -1;
         };
     }
 

@@ -48,7 +48,7 @@ public final class RequestKeys {
     /// key finder is needed.
     private static boolean isIncomplete(Command command, Arguments request) {
         for (var spec : command.keySpecs()) {
-            if (spec.has("INCOMPLETE") && spec.forEachKey(request, index -> {})) return true;
+            if (spec.has("INCOMPLETE") && spec.forEachKey(request, _ -> {})) return true;
         }
         return false;
     }

@@ -28,7 +28,7 @@ final class VersionHints {
     /// Logs a hint for an unknown command. The argument is null if no version has the command.
     void logMissing(@Nullable UnavailableCommand command) {
         if (command == null) return;
-        var unused = checkSupported(command.name(), command.since());
+        var _ = checkSupported(command.name(), command.since());
     }
 
     /// Returns whether the node's version has the feature, and logs a hint if not.

@@ -67,7 +67,7 @@ public final class ClusterStore
     public CompletionStage<GetObjectResult<Object>> getObject(String persistenceId) {
         var content = new AtomicReference<>(new byte[0]);
         return runOnFile(persistenceId, file -> List.of(() -> content.set(file.readIfExists())))
-                .thenApply(read -> toResult(content.get()));
+                .thenApply(_ -> toResult(content.get()));
     }
 
     private static GetObjectResult<Object> toResult(byte[] content) {
@@ -81,7 +81,7 @@ public final class ClusterStore
             String persistenceId, long revision, Object value, String tag) {
         var bytes = ((ByteString) value).toArrayUnsafe();
         return runOnFile(persistenceId, file -> file.replaceSteps(bytes))
-                .thenApply(done -> Done.getInstance());
+                .thenApply(_ -> Done.getInstance());
     }
 
     @Override
@@ -93,7 +93,7 @@ public final class ClusterStore
     @Override
     public CompletionStage<Done> deleteObject(String persistenceId, long revision) {
         return runOnFile(persistenceId, file -> List.of(() -> file.disk().delete(file.path())))
-                .thenApply(deleted -> Done.getInstance());
+                .thenApply(_ -> Done.getInstance());
     }
 
     private CompletionStage<Void> runOnFile(

@@ -61,7 +61,7 @@ public final class ConfigRecovery extends AbstractBehavior<ByteString> {
         return newReceiveBuilder()
                 .onAnyMessage(this::onRecovered)
                 .onSignal(ChildFailed.class, failed -> onFailed(failed.getCause()))
-                .onSignal(PostStop.class, stopped -> onPostStop())
+                .onSignal(PostStop.class, _ -> onPostStop())
                 .build();
     }
 

@@ -68,6 +68,6 @@ final class ConfigState
     }
 
     private ReplyEffect<ByteString> onWrite(Write write) {
-        return Effect().persist(write.content).thenReply(write.replyTo, state -> Done.done());
+        return Effect().persist(write.content).thenReply(write.replyTo, _ -> Done.done());
     }
 }

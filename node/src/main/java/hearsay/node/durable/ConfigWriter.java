@@ -80,7 +80,7 @@ public final class ConfigWriter extends AbstractBehavior<ConfigWriter.Command> {
         this.file = file;
         store = ClusterStore.of(context.getSystem());
         id = store.open(file, io);
-        completionAdapter = context.messageAdapter(Done.class, done -> new WriteCompleted());
+        completionAdapter = context.messageAdapter(Done.class, _ -> new WriteCompleted());
         writer = context.spawn(new ConfigState(id), "writer", DispatcherSelector.sameAsParent());
         context.watch(writer);
     }
@@ -89,9 +89,9 @@ public final class ConfigWriter extends AbstractBehavior<ConfigWriter.Command> {
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Save.class, this::onSave)
-                .onMessage(WriteCompleted.class, message -> onWritten())
+                .onMessage(WriteCompleted.class, _ -> onWritten())
                 .onSignal(ChildFailed.class, error -> onWriterFailed(error.getCause()))
-                .onSignal(PostStop.class, stopped -> onPostStop())
+                .onSignal(PostStop.class, _ -> onPostStop())
                 .build();
     }
 

@@ -71,7 +71,7 @@ public final class NodesConfLock implements AutoCloseable {
         try {
             @Nullable FileLock lock = channel.tryLock();
             return lock != null;
-        } catch (OverlappingFileLockException e) {
+        } catch (OverlappingFileLockException _) {
             return false;
         }
     }

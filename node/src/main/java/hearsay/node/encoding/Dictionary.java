@@ -50,7 +50,7 @@ public final class Dictionary<N extends Dictionary.Node> {
     public interface GrowthCheck {
 
         /// Always allows growth.
-        GrowthCheck UNLIMITED = bytes -> true;
+        GrowthCheck UNLIMITED = _ -> true;
 
         boolean hasRoomFor(long bytes);
     }

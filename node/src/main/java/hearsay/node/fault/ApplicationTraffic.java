@@ -102,7 +102,7 @@ public final class ApplicationTraffic {
     }
 
     public synchronized Window hitsOf(long ruleId) {
-        return hitsByRule.computeIfAbsent(ruleId, unused -> new Window());
+        return hitsByRule.computeIfAbsent(ruleId, _ -> new Window());
     }
 
     synchronized Window openWindow(

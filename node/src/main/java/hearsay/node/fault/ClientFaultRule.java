@@ -50,15 +50,15 @@ public record ClientFaultRule(
         /// Returns the action's name in scenarios, on the command line and over HTTP.
         default String keyword() {
             return switch (this) {
-                case RefuseConnections refuse -> "refuse-connections";
-                case ResetConnection reset -> "reset-connection";
-                case ErrorReply error -> "error-reply";
-                case DelayCommand delay -> "delay-command";
-                case Silence silence -> "silence";
-                case DropReply drop -> "drop-reply";
-                case CutReply cut -> "cut-reply";
-                case DelayReply delay -> "delay-reply";
-                case SlowReply slow -> "slow-reply";
+                case RefuseConnections _ -> "refuse-connections";
+                case ResetConnection _ -> "reset-connection";
+                case ErrorReply _ -> "error-reply";
+                case DelayCommand _ -> "delay-command";
+                case Silence _ -> "silence";
+                case DropReply _ -> "drop-reply";
+                case CutReply _ -> "cut-reply";
+                case DelayReply _ -> "delay-reply";
+                case SlowReply _ -> "slow-reply";
             };
         }
     }

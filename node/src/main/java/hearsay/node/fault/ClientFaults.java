@@ -102,7 +102,7 @@ public final class ClientFaults {
 
     /// Removes all rules, as by [#remove].
     public void clear() {
-        removeIf(rule -> true);
+        removeIf(_ -> true);
     }
 
     private boolean removeIf(Predicate<ArmedRule> condition) {

@@ -146,7 +146,7 @@ public final class FaultControl {
         var args = IntStream.range(1, request.count()).mapToObj(request::text).toList();
         try {
             return encode(execute(faults, proxyPorts, new Reader(args)).words);
-        } catch (NoSuchElementException missing) {
+        } catch (NoSuchElementException _) {
             return ReplyFrame.line("-ERR wrong number of arguments for 'hearsay' command").bytes();
         } catch (IllegalArgumentException | IllegalStateException invalid) {
             var message = String.valueOf(invalid.getMessage()).replaceAll("[\r\n]", " ");
@@ -207,9 +207,9 @@ public final class FaultControl {
         Writer addRule(ClientFaultRule rule) {
             add(rule.action().keyword());
             switch (rule.action()) {
-                case RefuseConnections refuse -> {}
-                case ResetConnection reset -> {}
-                case Silence silence -> {}
+                case RefuseConnections _ -> {}
+                case ResetConnection _ -> {}
+                case Silence _ -> {}
                 case ErrorReply error -> add(error.error());
                 case DelayCommand delay -> add(delay.by().toNanos());
                 case DropReply drop -> add(drop.keepOpen());

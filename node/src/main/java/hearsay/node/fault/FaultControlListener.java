@@ -59,7 +59,7 @@ public final class FaultControlListener implements LinkListener {
                 link.write(reply, 0, reply.length);
             }
             return true;
-        } catch (ProtocolException invalid) {
+        } catch (ProtocolException _) {
             return false;
         }
     }

@@ -65,7 +65,7 @@ public final class InternalLinks {
                 if (isInternal(request)) return true;
             }
             return false;
-        } catch (ProtocolException invalid) {
+        } catch (ProtocolException _) {
             return false;
         }
     }

@@ -127,7 +127,7 @@ final class NodeConnection extends TrackedConnection implements RequestWatcher {
             if ((long) held.pendingBytes() + bytes.length > MAX_HELD_BYTES)
                 node.sessions().closeAsap(session);
             else held.add(bytes, 0, bytes.length);
-        } catch (ProtocolException | OutOfMemoryError tooLarge) {
+        } catch (ProtocolException | OutOfMemoryError _) {
             node.sessions().closeAsap(session);
         }
     }
@@ -223,12 +223,12 @@ final class NodeConnection extends TrackedConnection implements RequestWatcher {
         isDispatching = false;
         current = null;
         switch ((RequestAction) hit.rule().action()) {
-            case ResetConnection reset -> {
+            case ResetConnection _ -> {
                 entry.setAbandoned();
                 stopInput();
             }
             case ErrorReply error -> refuse(entry, error.error());
-            case Silence silence -> {
+            case Silence _ -> {
                 putBack(entry, request);
                 silence(hit);
                 replies.runAt(replyStart, this::holdOutput);

@@ -178,12 +178,12 @@ final class ProxiedConnection extends TrackedConnection {
     private void applyToRequest(Hit hit, Exchange exchange) {
         recordHit(hit, exchange.entry);
         switch ((RequestAction) hit.rule().action()) {
-            case ResetConnection reset -> {
+            case ResetConnection _ -> {
                 stopInput();
                 output.closeWhenDrained();
             }
             case ErrorReply error -> refuse(exchange, ReplyFrame.line("-" + error.error()));
-            case Silence silence -> {
+            case Silence _ -> {
                 silence(hit);
                 holdOutput();
             }

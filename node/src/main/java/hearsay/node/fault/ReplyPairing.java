@@ -75,8 +75,8 @@ final class ReplyPairing {
         for (var oldest = oldest(); oldest != null && !oldest.isAwaited; oldest = oldest()) {
             identify(oldest);
             switch (state.expect(oldest)) {
-                case Answered answered -> oldest.isAwaited = true;
-                case Suppressed suppressed -> logUnanswered(removeOldest(), SUPPRESSED);
+                case Answered _ -> oldest.isAwaited = true;
+                case Suppressed _ -> logUnanswered(removeOldest(), SUPPRESSED);
                 case Unpredictable(String cause) -> lose("the client " + cause);
             }
         }

@@ -44,7 +44,7 @@ final class ScriptIndex {
         var reach =
                 bySha.computeIfAbsent(
                         ScriptSources.sha1(request.bytes(index)),
-                        sha -> ScriptReach.of(ScriptSources.textOf(request, index)));
+                        _ -> ScriptReach.of(ScriptSources.textOf(request, index)));
         if (isEval) byLoggedText.merge(command.args().get(1), reach, ScriptReach::union);
     }
 

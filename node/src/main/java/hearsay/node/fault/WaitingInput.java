@@ -53,7 +53,7 @@ final class WaitingInput {
                 entries.add(entry);
                 unscannedBytes = tail.pendingBytes();
             }
-        } catch (ProtocolException invalid) {
+        } catch (ProtocolException _) {
             // The node will close the connection when it gets this far.
         }
     }

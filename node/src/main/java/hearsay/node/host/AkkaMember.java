@@ -87,7 +87,7 @@ public final class AkkaMember {
                                     actor.name,
                                     GossipSettingsFactory.hostOf(actor.settings),
                                     actor.settings.mainPort());
-            var unused = actor.terminated.thenRun(unregister);
+            var _ = actor.terminated.thenRun(unregister);
         }
         jvm.directory().watch(target::setEntries);
         JvmPartition.enforce(jvm, actors.stream().map(LocalActor::partition).toList());
@@ -142,7 +142,7 @@ public final class AkkaMember {
     public static void stop(Jvm jvm, NodeLog log) {
         try {
             jvm.stop().toCompletableFuture().get(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException error) {
             log.warning("The actor system did not terminate in time: " + error);

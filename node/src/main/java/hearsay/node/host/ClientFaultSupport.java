@@ -46,7 +46,7 @@ public final class ClientFaultSupport {
                                         : FaultControl.execute(faults, request));
         var timers = new LoopTimers(EventLoops.getOrCreate(loopName).next());
         return ClientFaultInterceptor.forNode(
-                faults, server.settings().mainPort(), server, clients, timers, link -> false);
+                faults, server.settings().mainPort(), server, clients, timers, _ -> false);
     }
 
     private static boolean isForTap(Arguments request) {

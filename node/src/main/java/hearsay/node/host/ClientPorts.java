@@ -52,9 +52,8 @@ final class ClientPorts {
                         address -> bind(address, handshakes.wrap(tlsManager.forClients())), log);
         settings.onChange(
                 List.of("port", "tls-port"),
-                updated -> rebind("Unable to listen on this port. Check server logs."));
-        settings.onChange(
-                List.of("bind"), updated -> rebind("Failed to bind to specified addresses."));
+                _ -> rebind("Unable to listen on this port. Check server logs."));
+        settings.onChange(List.of("bind"), _ -> rebind("Failed to bind to specified addresses."));
     }
 
     private Channel bind(InetSocketAddress address, TcpLinks.TransportLayer transport)
@@ -79,7 +78,7 @@ final class ClientPorts {
         try {
             plainPort.rebind(network().bind(), network().port());
             tlsPort.rebind(network().bind(), settings.tls().port());
-        } catch (IOException error) {
+        } catch (IOException _) {
             throw ConfigException.rejected(errorMessage);
         }
     }
@@ -99,7 +98,7 @@ final class ClientPorts {
             throws StartupException {
         try {
             listeningPort.rebind(network().bind(), portNumber);
-        } catch (IOException error) {
+        } catch (IOException _) {
             throw HostedProcess.listenFailure(portNumber, type);
         }
     }
@@ -123,7 +122,7 @@ final class ClientPorts {
                     tcp.bind(socketPath.toString(), network().tcpBacklog(), this::clients);
             int mode = network().unixSocketPermissions();
             if (mode != 0) Files.setPosixFilePermissions(socketPath, toPermissions(mode));
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new StartupException("interrupted while starting");
         } catch (Exception error) {

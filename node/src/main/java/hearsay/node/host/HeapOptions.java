@@ -56,7 +56,7 @@ public final class HeapOptions {
         var nodes = new ArrayList<LoadedConfig>();
         try {
             for (var args : commandLines) nodes.add(readConfig(args));
-        } catch (ConfigException error) {
+        } catch (ConfigException _) {
             // The node reports the error itself when it starts.
             return List.of();
         }

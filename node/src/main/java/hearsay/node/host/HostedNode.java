@@ -112,7 +112,7 @@ public final class HostedNode implements NodeActor.Owner {
         } catch (IOException failed) {
             log.close();
             throw new StartupException(String.valueOf(failed.getMessage()));
-        } catch (InvalidPathException invalidPath) {
+        } catch (InvalidPathException _) {
             log.close();
             throw new StartupException(
                     "cluster-config-file must be ASCII when no locale is set: start the"
@@ -209,7 +209,7 @@ public final class HostedNode implements NodeActor.Owner {
         if (tcpBus != null) {
             process.bindBus(busPort, address -> tcpBus.listen(address, network.tcpBacklog()));
         }
-        var unused = loaded.thenRun(process::logReady);
+        var _ = loaded.thenRun(process::logReady);
     }
 
     private TcpLinks newTcpLinks(Supplier<TcpLinks.TransportLayer> transport) {
@@ -350,7 +350,7 @@ public final class HostedNode implements NodeActor.Owner {
     }
 
     private void sendSignal(NodeActor.Signal signal) {
-        var unused = serving.thenAccept(actor -> actor.tell(signal));
+        var _ = serving.thenAccept(actor -> actor.tell(signal));
     }
 
     String name() {

@@ -63,8 +63,8 @@ public final class HostedPrimary implements AutoCloseable {
                         log);
         try {
             return loop.call(() -> {
-                int primaryPort = loop.listen(primaryAddress, port -> primary.primaryListener());
-                int readerPort = loop.listen(readerAddress, port -> primary.readerListener());
+                int primaryPort = loop.listen(primaryAddress, _ -> primary.primaryListener());
+                int readerPort = loop.listen(readerAddress, _ -> primary.readerListener());
                 primary.start();
                 return new HostedPrimary(loop, primary, primaryPort, readerPort);
             });

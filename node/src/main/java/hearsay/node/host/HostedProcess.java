@@ -64,7 +64,7 @@ public final class HostedProcess {
             return Behaviors.receive(Void.class)
                     .onSignal(
                             Terminated.class,
-                            terminated -> {
+                            _ -> {
                                 fail(new IllegalStateException("its actor has failed"));
                                 return Behaviors.stopped();
                             })
@@ -125,7 +125,7 @@ public final class HostedProcess {
             try {
                 busListener.rebind(settings.network().bind(), port);
                 return busListener;
-            } catch (IOException failed) {
+            } catch (IOException _) {
                 throw listenFailure(port, "cluster");
             }
         });
@@ -138,8 +138,8 @@ public final class HostedProcess {
 
     private <T> void runOnLoop(Callable<T> task) throws StartupException {
         try {
-            var unused = EventLoops.getOrCreate(name).next().submit(task).get();
-        } catch (InterruptedException interrupted) {
+            var _ = EventLoops.getOrCreate(name).next().submit(task).get();
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new StartupException("interrupted while starting");
         } catch (ExecutionException failed) {

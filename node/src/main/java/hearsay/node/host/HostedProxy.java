@@ -125,7 +125,7 @@ public final class HostedProxy implements AutoCloseable {
     public int listenForControl(int port) throws IOException {
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
         var listener = new FaultControlListener(faults, () -> ports().values());
-        return loop.call(() -> loop.listen(address, bound -> listener));
+        return loop.call(() -> loop.listen(address, _ -> listener));
     }
 
     /// Closes or reopens the port for a server, so that clients are refused while it is down, as
@@ -204,7 +204,7 @@ public final class HostedProxy implements AutoCloseable {
         var relay = RelayListener.to(server, loop.links(TcpLinks.PLAIN), loop.timers());
         return interceptors.computeIfAbsent(
                 port,
-                first ->
+                _ ->
                         ClientFaultInterceptor.forProxy(
                                 faults,
                                 port,
@@ -213,7 +213,7 @@ public final class HostedProxy implements AutoCloseable {
                                 rewriter,
                                 scripts,
                                 loop.timers(),
-                                link -> false));
+                                _ -> false));
     }
 
     /// Returns the port for a server that a reply names. A failure closes the connection, because

@@ -16,7 +16,7 @@ public final class HostedRelays implements AutoCloseable {
     /// @throws IOException if the address is in use or not local
     public int add(InetSocketAddress address, NodeAddress server) throws IOException {
         var relay = RelayListener.to(server, loop.links(TcpLinks.PLAIN), loop.timers());
-        return loop.call(() -> loop.listen(address, port -> relay));
+        return loop.call(() -> loop.listen(address, _ -> relay));
     }
 
     @Override

@@ -73,7 +73,7 @@ public final class ListeningLoop implements AutoCloseable {
     void stopListening(int port) {
         var channel = channels.remove(port);
         if (channel == null) return;
-        var unused = channel.close();
+        var _ = channel.close();
     }
 
     /// Runs a task on the loop and waits for its result.
@@ -106,7 +106,7 @@ public final class ListeningLoop implements AutoCloseable {
     public void close() {
         try {
             EventLoops.close(List.of(name), CLOSE_TIMEOUT_MILLIS);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

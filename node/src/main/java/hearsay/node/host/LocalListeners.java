@@ -38,7 +38,7 @@ public final class LocalListeners {
                 NetworkInterface.networkInterfaces()
                         .flatMap(NetworkInterface::inetAddresses)
                         .forEach(addresses::add);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // Without a list of interfaces, the wildcards are still probed.
         }
         return List.copyOf(addresses);
@@ -53,7 +53,7 @@ public final class LocalListeners {
             socket.setOption(StandardSocketOptions.SO_REUSEADDR, true);
             socket.bind(new InetSocketAddress(address, port));
             return true;
-        } catch (IOException | UnsupportedOperationException e) {
+        } catch (IOException | UnsupportedOperationException _) {
             return false;
         }
     }

@@ -23,7 +23,7 @@ public final class NodeHost {
 
     /// Starts the nodes without a `beforeServing` callback.
     public static NodeHost start(List<LoadedConfig> configs) throws StartupException {
-        return start(configs, nodes -> {});
+        return start(configs, _ -> {});
     }
 
     /// Starts a JVM's actor system and its nodes, which are serving when this returns.
@@ -49,7 +49,7 @@ public final class NodeHost {
             var host = new NodeHost(startJvm(settings, nodes), nodes);
             if (!hasAkkaBus(settings))
                 settings.onChange(
-                        List.of("hearsay-seed-nodes"), updated -> host.member.rejoinSeparately());
+                        List.of("hearsay-seed-nodes"), _ -> host.member.rejoinSeparately());
             beforeServing.accept(host.nodes);
             host.startNodes(settings);
             return host;

@@ -34,9 +34,9 @@ final class PortClaims {
             FileLock lock = sharedFile.tryLock(port, 1, false);
             if (lock == null) return false;
             claims.put(port, Optional.of(lock));
-        } catch (OverlappingFileLockException e) {
+        } catch (OverlappingFileLockException _) {
             return false;
-        } catch (IOException noFile) {
+        } catch (IOException _) {
             claims.put(port, Optional.empty());
         }
         return true;
@@ -46,7 +46,7 @@ final class PortClaims {
         Optional<FileLock> lock = claims.remove(port);
         try {
             if (lock != null && lock.isPresent()) lock.get().release();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The claim is released when the process exits.
         }
     }

@@ -68,7 +68,7 @@ public final class ScriptWarmup {
     private static void prepareNodes(List<HostedNode> nodes) {
         try {
             nodes.forEach(HostedNode::prepareScripts);
-        } catch (RejectedExecutionException e) {
+        } catch (RejectedExecutionException _) {
             // A node that has already stopped needs no scripts.
         }
     }
@@ -76,14 +76,14 @@ public final class ScriptWarmup {
     /// @return the scripts' replies, for tests
     static List<String> run() {
         var files = new DiskConfigFiles(Path.of(""), InputStream.nullInputStream());
-        var settings = RedisConf.read(CommandLine.parse(List.of()), files, name -> true).settings();
+        var settings = RedisConf.read(CommandLine.parse(List.of()), files, _ -> true).settings();
         var environment =
                 new Environment(
                         InstantSource.system(),
                         System::nanoTime,
                         RandomGenerator.of("L64X128MixRandom"),
-                        (host, port, timeoutMillis, listener) -> {},
-                        (level, text) -> {},
+                        (_, _, _, _) -> {},
+                        (_, _) -> {},
                         new LocalMachine("", 1),
                         new FileDisk());
         var server = new Server(environment, settings, Optional.empty());

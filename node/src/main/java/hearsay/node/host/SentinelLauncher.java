@@ -36,7 +36,7 @@ public final class SentinelLauncher {
             loader.loadClass(mainClass(jar))
                     .getMethod("main", String[].class)
                     .invoke(null, (Object) arguments);
-        } catch (IOException | URISyntaxException | ReflectiveOperationException error) {
+        } catch (IOException | URISyntaxException | ReflectiveOperationException _) {
             throw unavailableError();
         }
     }

@@ -34,7 +34,7 @@ public final class Signals {
 
     private static void handle(String name, Runnable handler) {
         InvocationHandler onCall =
-                (proxy, method, arguments) -> {
+                (_, method, arguments) -> {
                     if (method.getDeclaringClass() == Object.class)
                         return method.invoke(handler, arguments);
                     handler.run();

@@ -24,7 +24,7 @@ public final class TlsManager {
     TlsManager(Settings settings, Log log) {
         this.settings = settings;
         this.log = log;
-        settings.onChange(TlsSettings.DIRECTIVES, updated -> reload());
+        settings.onChange(TlsSettings.DIRECTIVES, _ -> reload());
     }
 
     /// Loads the certificates at startup, if TLS is configured.

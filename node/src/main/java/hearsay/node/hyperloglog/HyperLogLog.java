@@ -135,8 +135,7 @@ public final class HyperLogLog {
     public long count() throws CorruptHllException {
         var histogram = new int[64];
         if (isSparse()) {
-            int registers =
-                    sparse().forEach((opcode, first, count, value) -> histogram[value] += count);
+            int registers = sparse().forEach((_, _, count, value) -> histogram[value] += count);
             if (registers != REGISTER_COUNT) throw new CorruptHllException();
         } else {
             DenseEncoding.addToHistogram(bytes, HEADER_SIZE, histogram);
@@ -178,7 +177,7 @@ public final class HyperLogLog {
     /// Formats the runs of the sparse encoding for PFDEBUG DECODE: `Z:1000 v:3,1 z:4`.
     public String describeRuns() {
         var text = new StringBuilder();
-        sparse().forEach((opcode, first, count, value) -> {
+        sparse().forEach((opcode, _, count, value) -> {
             text.append(opcode).append(':');
             if (opcode == 'v') text.append(value).append(',');
             text.append(count).append(' ');
@@ -197,7 +196,7 @@ public final class HyperLogLog {
     /// Visits every non-zero register of the sparse encoding.
     private void forEachNonZeroRegister(RegisterVisitor visitor) throws CorruptHllException {
         int registers =
-                sparse().forEach((opcode, first, count, value) -> {
+                sparse().forEach((_, first, count, value) -> {
                     if (value == 0 || first + count > REGISTER_COUNT) return;
                     for (int i = 0; i < count; i++) {
                         visitor.register(first + i, value);

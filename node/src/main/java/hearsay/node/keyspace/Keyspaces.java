@@ -92,7 +92,7 @@ public final class Keyspaces implements Dictionary.GrowthCheck {
     private boolean reportsMisses;
     private final KeysInFlight inFlight = new KeysInFlight();
     private final ImportingSlots importing = new ImportingSlots();
-    private ReplacementListener replacementListener = imports -> {};
+    private ReplacementListener replacementListener = _ -> {};
     private final ReplicaLocalExpiries replicaLocalExpiries = new ReplicaLocalExpiries();
     private @Nullable Snapshot snapshot;
     private int snapshotCount;

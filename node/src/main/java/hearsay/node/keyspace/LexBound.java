@@ -17,8 +17,8 @@ public sealed interface LexBound {
     /// Returns whether the string satisfies this bound as a lower bound.
     default boolean acceptsAsMin(byte[] string) {
         return switch (this) {
-            case Lowest lowest -> true;
-            case Highest highest -> false;
+            case Lowest _ -> true;
+            case Highest _ -> false;
             case Finite(byte[] bytes, boolean excluded) ->
                     Arrays.compareUnsigned(string, bytes) >= (excluded ? 1 : 0);
         };
@@ -27,8 +27,8 @@ public sealed interface LexBound {
     /// Returns whether the string satisfies this bound as an upper bound.
     default boolean acceptsAsMax(byte[] string) {
         return switch (this) {
-            case Lowest lowest -> false;
-            case Highest highest -> true;
+            case Lowest _ -> false;
+            case Highest _ -> true;
             case Finite(byte[] bytes, boolean excluded) ->
                     Arrays.compareUnsigned(string, bytes) <= (excluded ? -1 : 0);
         };

@@ -176,7 +176,7 @@ public final class ListValue implements Value {
 
     /// Visits the list's listpacks in order. The visitor must not modify them.
     public void forEachPack(Consumer<Listpack> visitor) {
-        forEachNode((pack, isPlain) -> visitor.accept(pack));
+        forEachNode((pack, _) -> visitor.accept(pack));
     }
 
     /// Visits the list's listpacks in order, indicating which are plain nodes holding one large

@@ -122,8 +122,8 @@ public final class SetValue implements Value {
     public void prepareForInsert(int members, ValueSettings limits) {
         long maxEntries =
                 switch (storage) {
-                    case Intset numbers -> limits.setMaxIntsetEntries();
-                    case Listpack pack -> limits.setMaxListpackEntries();
+                    case Intset _ -> limits.setMaxIntsetEntries();
+                    case Listpack _ -> limits.setMaxListpackEntries();
                     default -> Long.MAX_VALUE;
                 };
         if (members > maxEntries) toTable(members);
@@ -270,8 +270,8 @@ public final class SetValue implements Value {
     @Override
     public String encoding() {
         return switch (storage) {
-            case Intset numbers -> "intset";
-            case Listpack pack -> "listpack";
+            case Intset _ -> "intset";
+            case Listpack _ -> "listpack";
             default -> "hashtable";
         };
     }

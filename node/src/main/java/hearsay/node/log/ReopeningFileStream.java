@@ -30,7 +30,7 @@ final class ReopeningFileStream extends OutputStream {
     public void write(byte[] bytes, int offset, int length) {
         try (var out = open()) {
             out.write(bytes, offset, length);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The line is lost, as in Redis. An exception would stop the appender for good, and
             // logging must resume when a full disk has room again.
         }

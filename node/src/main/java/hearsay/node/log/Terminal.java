@@ -30,7 +30,7 @@ public final class Terminal {
             var raw = split(Files.readAllBytes(COMMAND_LINE));
             var trailingArgs = raw.subList(raw.size() - arguments.length, raw.size());
             return matches(trailingArgs, arguments) ? List.copyOf(trailingArgs) : decoded;
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException | IllegalArgumentException _) {
             return decoded;
         }
     }

@@ -107,7 +107,7 @@ final class AvailableMemory {
     private static List<String> readLines(Path file) {
         try {
             return Files.readAllLines(file);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return List.of();
         }
     }

@@ -18,7 +18,7 @@ public final class JvmOptions {
         try {
             var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
             return jvm != null && jvm.getVMOption(name).getValue().equals("true");
-        } catch (IllegalArgumentException unknownOption) {
+        } catch (IllegalArgumentException _) {
             return false;
         }
     }

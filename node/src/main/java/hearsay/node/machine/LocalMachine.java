@@ -133,7 +133,7 @@ public final class LocalMachine implements Machine {
     private static byte[] allocateOrEmpty(int length) {
         try {
             return new byte[length];
-        } catch (OutOfMemoryError oom) {
+        } catch (OutOfMemoryError _) {
             return new byte[0];
         }
     }
@@ -255,7 +255,7 @@ public final class LocalMachine implements Machine {
     public void stall(long micros) {
         try {
             TimeUnit.MICROSECONDS.sleep(micros);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -286,7 +286,7 @@ public final class LocalMachine implements Machine {
             int start = text.indexOf(prefix);
             int end = text.indexOf('\n', start);
             return start < 0 || end < 0 ? null : text.substring(start, end);
-        } catch (IOException notLinux) {
+        } catch (IOException _) {
             return null;
         }
     }

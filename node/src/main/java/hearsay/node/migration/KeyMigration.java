@@ -130,7 +130,7 @@ final class KeyMigration {
         try {
             int port = Integer.parseInt(options.port());
             return port > 0 && port <= 65_535 ? port : 0;
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return 0;
         }
     }

@@ -49,7 +49,7 @@ public final class EventLoops {
     private static boolean hasNativeTransport() {
         try {
             return IS_MAC ? KQueue.isAvailable() : Epoll.isAvailable();
-        } catch (NoClassDefFoundError e) {
+        } catch (NoClassDefFoundError _) {
             // The test kit omits both, because loading native code would require users to enable
             // native access.
             return false;
@@ -74,7 +74,7 @@ public final class EventLoops {
         FATAL_HANDLERS.put(name, handler);
         getOrCreate(name)
                 .terminationFuture()
-                .addListener(terminated ->
+                .addListener(_ ->
                         reportFatalError(
                                 name, new IllegalStateException("its event loop has stopped")));
     }
@@ -104,7 +104,7 @@ public final class EventLoops {
         if (group == null) return;
         try {
             group.execute(() -> shutdown(group));
-        } catch (RejectedExecutionException terminated) {
+        } catch (RejectedExecutionException _) {
             // The loop's thread has already exited.
         }
     }

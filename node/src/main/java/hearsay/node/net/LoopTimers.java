@@ -12,8 +12,8 @@ public record LoopTimers(ScheduledExecutorService loop) implements Timers {
     @Override
     public void schedule(long delayNanos, Runnable task) {
         try {
-            var unused = loop.schedule(() -> run(task), delayNanos, TimeUnit.NANOSECONDS);
-        } catch (RejectedExecutionException exited) {
+            var _ = loop.schedule(() -> run(task), delayNanos, TimeUnit.NANOSECONDS);
+        } catch (RejectedExecutionException _) {
             // The loop has ended, and its connections with it.
         }
     }

@@ -139,7 +139,7 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link, Link
     @Override
     public void finishOutput() {
         if (channel instanceof DuplexChannel duplex && !encrypted) {
-            var unused = duplex.shutdownOutput();
+            var _ = duplex.shutdownOutput();
         } else {
             close(false);
         }

@@ -56,7 +56,7 @@ public final class PacketFilter {
 
     /// @throws IOException with the reason, if this system has no socket filters
     public static void checkAvailable() throws IOException {
-        var unused = get();
+        var _ = get();
     }
 
     /// Returns the one instance, and links the C functions on first use.

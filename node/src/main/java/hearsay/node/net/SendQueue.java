@@ -59,7 +59,7 @@ final class SendQueue {
     void scheduleDrain() {
         if (drainScheduled || pending.isEmpty()) return;
         drainScheduled = true;
-        var unused = channel.eventLoop().schedule(this::drain, 0, TimeUnit.NANOSECONDS);
+        var _ = channel.eventLoop().schedule(this::drain, 0, TimeUnit.NANOSECONDS);
     }
 
     private void drain() {
@@ -76,9 +76,9 @@ final class SendQueue {
             while (!pending.isEmpty() && channel.isWritable()) {
                 var chunk = nextChunk(pending.element());
                 queuedBytes -= chunk.readableBytes();
-                var unused = channel.write(chunk, channel.voidPromise());
+                var _ = channel.write(chunk, channel.voidPromise());
             }
-        } catch (OutOfMemoryError oom) {
+        } catch (OutOfMemoryError _) {
             channel.close();
             return;
         }

@@ -41,7 +41,7 @@ public final class TcpLinks implements Links {
     }
 
     /// Plain TCP, with no additional layer.
-    public static final TransportLayer PLAIN = (channel, host, port, onFailure) -> {};
+    public static final TransportLayer PLAIN = (_, _, _, _) -> {};
 
     /// @param loop the node's event loop, see [EventLoops]
     public TcpLinks(EventLoopGroup loop) {

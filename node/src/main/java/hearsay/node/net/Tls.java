@@ -69,7 +69,7 @@ public final class Tls {
     ///
     /// @param clientAuthMode whether clients must present a certificate
     public TcpLinks.TransportLayer serverLayer(Supplier<TlsSettings.ClientAuth> clientAuthMode) {
-        return (channel, host, port, onFailure) -> {
+        return (channel, _, _, onFailure) -> {
             var current = contexts;
             var clientAuth = clientAuthMode.get();
             var context =

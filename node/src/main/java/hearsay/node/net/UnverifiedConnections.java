@@ -57,7 +57,7 @@ public final class UnverifiedConnections {
                 channel.eventLoop()
                         .schedule(() -> close(channel), TIMEOUT_SECONDS, TimeUnit.SECONDS);
         timeouts.put(channel, timeout);
-        channel.closeFuture().addListener(future -> untrack(channel));
+        channel.closeFuture().addListener(_ -> untrack(channel));
         if (timeouts.size() > limit.getAsLong()) close(timeouts.keySet().iterator().next());
     }
 

@@ -33,7 +33,7 @@ public final class LatencyMonitor {
     public void add(String event, long nanos, long unixSeconds) {
         long millis = nanos / 1_000_000;
         if (!isEnabled() || millis < thresholdMillis) return;
-        events.computeIfAbsent(event, name -> new LatencyHistory()).add(unixSeconds, millis);
+        events.computeIfAbsent(event, _ -> new LatencyHistory()).add(unixSeconds, millis);
     }
 
     /// Returns the history of each event, sorted by name.

@@ -56,7 +56,7 @@ public final class PartitionedBus implements Bus {
             bus.open(linkId, peer);
             return;
         }
-        var unused =
+        var _ =
                 loop.schedule(
                         () -> {
                             if (peerPorts.remove(linkId) != null) listener.closed(linkId);

@@ -52,7 +52,7 @@ public final class PartitionedLinks implements Links {
                     }
                 };
         pendingConnects.add(attempt);
-        var unused =
+        var _ =
                 loop.schedule(
                         () -> {
                             if (pendingConnects.remove(attempt))

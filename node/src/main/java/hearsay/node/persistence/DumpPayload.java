@@ -36,7 +36,7 @@ public final class DumpPayload {
 
     /// Returns a value's size in an RDB file in bytes, excluding its type, key and attributes.
     public static long length(Value value, RdbWriter.Options options) {
-        var writer = new RdbWriter((bytes, from, length) -> {}, options);
+        var writer = new RdbWriter((_, _, _) -> {}, options);
         ValueWriter.write(value, writer);
         return writer.bytesWritten();
     }

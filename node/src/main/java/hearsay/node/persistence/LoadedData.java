@@ -29,7 +29,7 @@ public final class LoadedData implements RdbSink {
     @FunctionalInterface
     public interface ExpiredKeyListener {
 
-        ExpiredKeyListener IGNORED = (data, database, key) -> {};
+        ExpiredKeyListener IGNORED = (_, _, _) -> {};
 
         void onSkipped(LoadedData data, int database, byte[] key);
     }
@@ -47,7 +47,7 @@ public final class LoadedData implements RdbSink {
     private int streamDatabase;
     private long usedMemory;
     private long declaredBytes;
-    private Log log = (level, text) -> {};
+    private Log log = (_, _) -> {};
     private long nowMillis;
     private String replicationId = "";
     private long replicationOffset = -1;

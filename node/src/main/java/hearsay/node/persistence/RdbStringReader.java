@@ -162,7 +162,7 @@ final class RdbStringReader {
     private byte[] allocate(int length) {
         try {
             return new byte[length];
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             throw in.error("Not enough memory for a string of " + length + " bytes");
         }
     }

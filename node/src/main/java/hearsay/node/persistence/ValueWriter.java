@@ -26,15 +26,15 @@ final class ValueWriter {
 
     static RdbType rdbTypeOf(Value value, ServerVersion version) {
         return switch (value) {
-            case StringValue string -> RdbType.STRING;
-            case ListValue list -> RdbType.LIST_QUICKLIST_2;
+            case StringValue _ -> RdbType.STRING;
+            case ListValue _ -> RdbType.LIST_QUICKLIST_2;
             case SetValue set -> set.intset() != null ? RdbType.SET_INTSET : RdbType.SET;
-            case PackedSortedSet set -> RdbType.ZSET_LISTPACK;
-            case RankedSortedSet set -> RdbType.ZSET_2;
+            case PackedSortedSet _ -> RdbType.ZSET_LISTPACK;
+            case RankedSortedSet _ -> RdbType.ZSET_2;
             case HashValue hash when hash.hasExpiringFields() ->
                     version.usesValkeyRdb() ? RdbType.HASH_VALKEY_TIMES : RdbType.HASH_TIMES;
             case HashValue hash -> hash.listpack() != null ? RdbType.HASH_LISTPACK : RdbType.HASH;
-            case StreamValue stream -> RdbType.STREAM_LISTPACKS_2;
+            case StreamValue _ -> RdbType.STREAM_LISTPACKS_2;
         };
     }
 

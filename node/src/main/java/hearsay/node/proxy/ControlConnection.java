@@ -36,9 +36,8 @@ final class ControlConnection implements LinkListener {
     ControlConnection(String user, String password, Consumer<End> onEnd) {
         this.onEnd = onEnd;
         // A failure shows in the reply to the next command.
-        if (!password.isEmpty())
-            send(reply -> {}, "AUTH", user.isEmpty() ? "default" : user, password);
-        send(reply -> {}, "CLIENT", "SETNAME", InternalLinks.PRIMARY_CLIENT_NAME);
+        if (!password.isEmpty()) send(_ -> {}, "AUTH", user.isEmpty() ? "default" : user, password);
+        send(_ -> {}, "CLIENT", "SETNAME", InternalLinks.PRIMARY_CLIENT_NAME);
     }
 
     void send(Consumer<ReplyFrame> callback, String... args) {

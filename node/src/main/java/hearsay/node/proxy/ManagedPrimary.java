@@ -279,7 +279,7 @@ public final class ManagedPrimary {
     private void step() {
         if (isStopped) return;
         switch (phase) {
-            case Stable stable -> supervise();
+            case Stable _ -> supervise();
             case CatchingUp(long deadlineMillis) -> awaitCatchUp(deadlineMillis);
             case Selecting(long moveAtMillis) -> select(moveAtMillis);
             case Promoting(var candidate, long moveAtMillis) ->

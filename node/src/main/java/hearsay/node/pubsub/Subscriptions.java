@@ -44,7 +44,7 @@ final class Subscriptions<S> {
             memoryBytes += BYTES_PER_NAME + Heap.byteArraySize(name.length());
         }
         if (!topic.subscribers.add(subscriber)) return;
-        bySubscriber.computeIfAbsent(subscriber, s -> new LinkedHashSet<>()).add(topic);
+        bySubscriber.computeIfAbsent(subscriber, _ -> new LinkedHashSet<>()).add(topic);
     }
 
     void remove(S subscriber, Bytes name) {

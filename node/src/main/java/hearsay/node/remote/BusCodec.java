@@ -30,12 +30,12 @@ final class BusCodec {
                     size + publish.channel().bytes().length + publish.message().bytes().length;
             case BusMessage.PublishShard publish ->
                     size + publish.channel().bytes().length + publish.message().bytes().length;
-            case BusMessage.Update update -> size + 2200;
+            case BusMessage.Update _ -> size + 2200;
             case BusMessage.Heartbeat heartbeat -> size + estimateSize(heartbeat);
-            case BusMessage.Fail fail -> size + 50;
-            case BusMessage.VoteRequest request -> size;
-            case BusMessage.Vote vote -> size;
-            case BusMessage.ManualFailoverStart start -> size;
+            case BusMessage.Fail _ -> size + 50;
+            case BusMessage.VoteRequest _ -> size;
+            case BusMessage.Vote _ -> size;
+            case BusMessage.ManualFailoverStart _ -> size;
             case BusMessage.Module module -> size + module.payload().bytes().length;
         };
     }
@@ -70,9 +70,9 @@ final class BusCodec {
                     out.writeNodeId(update.node())
                             .writeVarint(update.configEpoch())
                             .writeSlots(update.slots());
-            case BusMessage.VoteRequest request -> {}
-            case BusMessage.Vote vote -> {}
-            case BusMessage.ManualFailoverStart start -> {}
+            case BusMessage.VoteRequest _ -> {}
+            case BusMessage.Vote _ -> {}
+            case BusMessage.ManualFailoverStart _ -> {}
             case BusMessage.Module module ->
                     out.writeFixedLong(module.module())
                             .writeByte(module.kind())

@@ -119,8 +119,8 @@ final class BusEndpoint extends AbstractBehavior<EndpointMessage> {
     public Receive<EndpointMessage> createReceive() {
         return newReceiveBuilder()
                 .onMessage(EndpointMessage.class, this::on)
-                .onSignal(PreRestart.class, signal -> closeAll())
-                .onSignal(PostStop.class, signal -> closeAll())
+                .onSignal(PreRestart.class, _ -> closeAll())
+                .onSignal(PostStop.class, _ -> closeAll())
                 .build();
     }
 
@@ -140,7 +140,7 @@ final class BusEndpoint extends AbstractBehavior<EndpointMessage> {
             case OpenTick(long linkId) -> onOpenTick(linkId);
             case ProbeReported(PeerProbe.Connected connected) -> onProbeConnected(connected.id());
             case ProbeReported(PeerProbe.Disconnected lost) -> onProbeLost(lost.id());
-            case WarningIntervalElapsed elapsed -> logSuppressedWarnings();
+            case WarningIntervalElapsed _ -> logSuppressedWarnings();
             case Unreadable(String reason) -> warnIgnored(reason);
         }
         return this;
@@ -176,8 +176,7 @@ final class BusEndpoint extends AbstractBehavior<EndpointMessage> {
 
     private void sendOpen(BusLink link) {
         long now = System.nanoTime();
-        long unansweredNanos =
-                now - unansweredSince.computeIfAbsent(link.jvm.address, address -> now);
+        long unansweredNanos = now - unansweredSince.computeIfAbsent(link.jvm.address, _ -> now);
         if (unansweredNanos % (RETRY_WINDOW_NANOS + BACKOFF_NANOS) >= RETRY_WINDOW_NANOS) return;
         EndpointFinder.send(
                 getContext(), link.jvm.address, new Open(link.connection, link.port, self));

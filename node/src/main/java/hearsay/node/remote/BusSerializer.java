@@ -56,14 +56,14 @@ public final class BusSerializer extends SerializerWithStringManifest
     @Override
     public String manifest(Object message) {
         return switch ((LinkMessage) message) {
-            case Open open -> OPEN;
-            case Accepted accepted -> ACCEPTED;
-            case Refused refused -> REFUSED;
-            case Closed closed -> CLOSED;
-            case Envelope envelope -> ENVELOPE;
-            case Fragment fragment -> FRAGMENT;
-            case Ack ack -> ACK;
-            case Unreadable unreadable ->
+            case Open _ -> OPEN;
+            case Accepted _ -> ACCEPTED;
+            case Refused _ -> REFUSED;
+            case Closed _ -> CLOSED;
+            case Envelope _ -> ENVELOPE;
+            case Fragment _ -> FRAGMENT;
+            case Ack _ -> ACK;
+            case Unreadable _ ->
                     throw new IllegalArgumentException("not a bus message: " + message);
         };
     }
@@ -127,7 +127,7 @@ public final class BusSerializer extends SerializerWithStringManifest
                     newWriter(32, ack.connection())
                             .writeBoolean(ack.fromOpener())
                             .writeVarint(ack.number());
-            case Unreadable unreadable ->
+            case Unreadable _ ->
                     throw new IllegalArgumentException("not a bus message: " + message);
         };
     }
@@ -174,7 +174,7 @@ public final class BusSerializer extends SerializerWithStringManifest
         String path = in.readString();
         try {
             return resolver.resolveActorRef(path);
-        } catch (IllegalArgumentException invalid) {
+        } catch (IllegalArgumentException _) {
             throw new MalformedException("invalid actor path");
         }
     }

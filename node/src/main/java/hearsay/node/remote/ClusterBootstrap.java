@@ -117,7 +117,7 @@ final class ClusterBootstrap extends AbstractBehavior<Object> {
 
     private Behavior<Object> on(Object message) {
         switch (message) {
-            case Tick tick -> onTick();
+            case Tick _ -> onTick();
             case PeerProbe.Connected(long index) -> onListening((int) index);
             case PeerProbe.Disconnected lost ->
                     onProbeLost(peers.get((int) lost.id()), lost.refused());

@@ -237,7 +237,7 @@ public final class Jvm {
     /// Joins the Akka cluster of `seeds` (`ip:port` of other JVMs' remoting) in the background, or
     /// founds it; see [ClusterBootstrap]. Call only once.
     public void join(List<String> seeds) {
-        var unused = join(seeds, List.of());
+        var _ = join(seeds, List.of());
     }
 
     /// @param others further JVMs to connect to
@@ -281,7 +281,7 @@ public final class Jvm {
         var removal = new CompletableFuture<Boolean>();
         ActorRef<SelfRemoved> subscriber =
                 spawnAnonymous(
-                        Behaviors.receiveMessage(removed -> {
+                        Behaviors.receiveMessage(_ -> {
                             removal.complete(true);
                             return Behaviors.stopped();
                         }),

@@ -37,7 +37,7 @@ public final class JvmPartition {
 
     private synchronized void onEntries(List<NodeDirectory.Entry> entries) {
         for (var entry : entries)
-            portsByJvm.computeIfAbsent(entry.jvm(), address -> new TreeSet<>()).add(entry.port());
+            portsByJvm.computeIfAbsent(entry.jvm(), _ -> new TreeSet<>()).add(entry.port());
         update();
     }
 

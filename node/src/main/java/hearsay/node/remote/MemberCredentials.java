@@ -67,7 +67,7 @@ public record MemberCredentials(Identity identity, X509Certificate authority) {
             return isCurrent
                     ? Optional.of(new MemberCredentials(identity, identity.chain().getLast()))
                     : Optional.empty();
-        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException _) {
             return Optional.empty();
         }
     }

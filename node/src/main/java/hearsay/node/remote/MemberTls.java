@@ -69,7 +69,7 @@ public final class MemberTls implements SSLEngineProvider {
 
     static Setup createSetup(MemberCredentials credentials) {
         var tls = new MemberTls(credentials);
-        return SSLEngineProviderSetup.create(system -> tls);
+        return SSLEngineProviderSetup.create(_ -> tls);
     }
 
     @Override

@@ -67,7 +67,7 @@ public final class NodeDirectory {
                     .receptionist()
                     .tell(Receptionist.register(NODES_KEY, context.getSelf()));
             return Behaviors.receive(Unregister.class)
-                    .onMessage(Unregister.class, unregister -> Behaviors.stopped())
+                    .onMessage(Unregister.class, _ -> Behaviors.stopped())
                     .build();
         });
     }

@@ -66,12 +66,10 @@ final class PeerProbe extends AbstractActor {
     @Override
     public Receive createReceive() {
         return receiveBuilder()
-                .match(Tcp.Connected.class, connected -> onConnected())
+                .match(Tcp.Connected.class, _ -> onConnected())
                 .match(Tcp.CommandFailed.class, this::onFailed)
-                .match(
-                        Tcp.ConnectionClosed.class,
-                        closed -> onDisconnected(false, "connection closed"))
-                .matchAny(ignored -> {})
+                .match(Tcp.ConnectionClosed.class, _ -> onDisconnected(false, "connection closed"))
+                .matchAny(_ -> {})
                 .build();
     }
 

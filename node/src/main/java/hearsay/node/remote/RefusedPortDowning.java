@@ -121,7 +121,7 @@ public final class RefusedPortDowning extends DowningProvider {
                 case MembershipChanged(UnreachableMember event) -> onUnreachable(event.member());
                 case MembershipChanged(ReachableMember event) -> cancel(event.member());
                 case MembershipChanged(MemberRemoved event) -> cancel(event.member());
-                case MembershipChanged other -> {
+                case MembershipChanged _ -> {
                     return Behaviors.unhandled();
                 }
                 case ProbeMember(var member) -> startProbe(member);

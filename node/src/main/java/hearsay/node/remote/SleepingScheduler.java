@@ -75,7 +75,7 @@ public final class SleepingScheduler extends AbstractScheduler implements Closea
                 () -> {
                     try {
                         task.run();
-                    } catch (SchedulerException e) {
+                    } catch (SchedulerException _) {
                         receiverTerminated.set(true);
                     }
                 };

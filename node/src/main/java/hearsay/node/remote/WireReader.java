@@ -39,7 +39,7 @@ final class WireReader {
     int readByte() throws MalformedException {
         try {
             return buffer.get() & 0xFF;
-        } catch (BufferUnderflowException e) {
+        } catch (BufferUnderflowException _) {
             throw new MalformedException("truncated message");
         }
     }
@@ -97,7 +97,7 @@ final class WireReader {
             CharBuffer text =
                     StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(readSizedBytes()));
             return text.toString();
-        } catch (CharacterCodingException e) {
+        } catch (CharacterCodingException _) {
             throw new MalformedException("invalid UTF-8");
         }
     }

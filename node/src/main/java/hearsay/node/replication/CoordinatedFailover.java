@@ -83,9 +83,9 @@ public final class CoordinatedFailover {
     /// Returns the state's name for INFO.
     String stateName() {
         return switch (phase) {
-            case Phase.Idle idle -> "no-failover";
-            case Phase.Syncing syncing -> "waiting-for-sync";
-            case Phase.Promoting promoting -> "failover-in-progress";
+            case Phase.Idle _ -> "no-failover";
+            case Phase.Syncing _ -> "waiting-for-sync";
+            case Phase.Promoting _ -> "failover-in-progress";
         };
     }
 
@@ -134,7 +134,7 @@ public final class CoordinatedFailover {
         var previous = phase;
         var target =
                 switch (previous) {
-                    case Phase.Idle idle -> null;
+                    case Phase.Idle _ -> null;
                     case Phase.Syncing syncing -> syncing.target();
                     case Phase.Promoting promoting -> promoting.target();
                 };

@@ -108,8 +108,7 @@ final class FullSyncScheduler {
 
     void onDisconnected(Replica replica) {
         if (replica.state() instanceof State.Saving && !isSaveNeeded()) files.get().cancelSave();
-        if (replica.state()
-                instanceof State.SendingFile(SnapshotFileSender file, SharedSave ignored)) {
+        if (replica.state() instanceof State.SendingFile(SnapshotFileSender file, SharedSave _)) {
             close(file);
             releaseFileIfUnneeded();
         }
@@ -376,9 +375,7 @@ final class FullSyncScheduler {
     private boolean isFileNeeded() {
         for (var replica : replicas.all()) {
             if (replica.state() instanceof State.Saving) return true;
-            if (replica.state()
-                            instanceof
-                            State.SendingFile(SnapshotFileSender file, SharedSave ignored)
+            if (replica.state() instanceof State.SendingFile(SnapshotFileSender file, SharedSave _)
                     && !file.isSent()) return true;
         }
         return false;
@@ -415,7 +412,7 @@ final class FullSyncScheduler {
         var replica = nextFileReceiver();
         if (replica != null
                 && replica.state()
-                        instanceof State.SendingFile(SnapshotFileSender file, SharedSave ignored)) {
+                        instanceof State.SendingFile(SnapshotFileSender file, SharedSave _)) {
             sendSlice(replica, file);
         }
         var sync = runningSync();

@@ -239,12 +239,12 @@ final class MasterConnection implements LinkListener {
         long timeoutMillis = server.settings().replication().timeoutSeconds() * 1000L;
         boolean timedOut = silenceMillis() > timeoutMillis;
         switch (state) {
-            case State.Connecting connecting -> {
+            case State.Connecting _ -> {
                 if (timedOut) fail("Timeout connecting to the MASTER...");
             }
             case State.Open(Link link, ReplicaProtocol protocol) ->
                     everySecond(link, protocol, timedOut);
-            case State.Closed closed -> {}
+            case State.Closed _ -> {}
         }
     }
 

@@ -38,7 +38,7 @@ final class PsyncWaits {
     /// arrives.
     void onSnapshotConnectionClosed(long clientId, long nowMillis) {
         waits.computeIfPresent(
-                clientId, (id, wait) -> new Wait(wait.firstOffset(), nowMillis + GRACE_MILLIS));
+                clientId, (_, wait) -> new Wait(wait.firstOffset(), nowMillis + GRACE_MILLIS));
     }
 
     /// Ends the waits whose grace period is over, and returns whether there were any.

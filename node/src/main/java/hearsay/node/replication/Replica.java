@@ -191,14 +191,14 @@ final class Replica {
     /// Returns the state's name for INFO.
     String stateName() {
         return switch (state) {
-            case State.Handshaking handshaking -> "";
-            case State.Waiting waiting -> "wait_bgsave";
-            case State.Saving saving -> "wait_bgsave";
-            case State.SendingDiskless sendingDiskless -> "wait_bgsave";
-            case State.SendingFile sendingFile -> "send_bulk";
-            case State.Loading loading -> "online";
-            case State.Buffering buffering -> "bg_transfer";
-            case State.Streaming streaming -> "online";
+            case State.Handshaking _ -> "";
+            case State.Waiting _ -> "wait_bgsave";
+            case State.Saving _ -> "wait_bgsave";
+            case State.SendingDiskless _ -> "wait_bgsave";
+            case State.SendingFile _ -> "send_bulk";
+            case State.Loading _ -> "online";
+            case State.Buffering _ -> "bg_transfer";
+            case State.Streaming _ -> "online";
         };
     }
 

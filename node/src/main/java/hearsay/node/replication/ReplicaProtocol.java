@@ -141,12 +141,12 @@ final class ReplicaProtocol {
     /// Returns the phase's name for ROLE.
     String phaseName() {
         return switch (phase) {
-            case Phase.Handshaking handshaking -> "handshake";
-            case Phase.Receiving receiving -> "sync";
+            case Phase.Handshaking _ -> "handshake";
+            case Phase.Receiving _ -> "sync";
             case Phase.DualChannel(DualChannelSync sync) ->
                     sync.snapshot() == null ? "handshake" : "sync";
-            case Phase.Streaming streaming -> "connected";
-            case Phase.Closed closed -> "connect";
+            case Phase.Streaming _ -> "connected";
+            case Phase.Closed _ -> "connect";
         };
     }
 
@@ -169,7 +169,7 @@ final class ReplicaProtocol {
             case Phase.Receiving(IncomingSnapshot snapshot) ->
                     feedSnapshot(snapshot, bytes, from, to);
             case Phase.Streaming(MasterStream streaming) -> feedStream(streaming, bytes, from, to);
-            case Phase.Closed closed -> to - from;
+            case Phase.Closed _ -> to - from;
         };
     }
 
@@ -179,7 +179,7 @@ final class ReplicaProtocol {
         var outcome = handshake.onLine(line);
         for (var message : handshake.takeLogMessages()) server.log().notice(message);
         switch (outcome) {
-            case Handshake.Outcome.Wait wait -> {}
+            case Handshake.Outcome.Wait _ -> {}
             case Handshake.Outcome.Send(byte[] requestBytes) -> send(requestBytes);
             case Handshake.Outcome.FullResync(String id, long offset) -> {
                 server.log().notice("Full resync from master: " + id + ":" + offset);
@@ -195,11 +195,11 @@ final class ReplicaProtocol {
                 failover.onAccepted();
                 continueWith(id);
             }
-            case Handshake.Outcome.DualChannel offered -> {
+            case Handshake.Outcome.DualChannel _ -> {
                 failover.onAccepted();
                 beginDualChannelSync();
             }
-            case Handshake.Outcome.Refused rejected -> failover.onRefused();
+            case Handshake.Outcome.Refused _ -> failover.onRefused();
             case Handshake.Outcome.Failed(String reason, boolean severe) -> {
                 if (severe) {
                     server.log().warning(reason);

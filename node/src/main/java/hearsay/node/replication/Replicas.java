@@ -212,7 +212,7 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
     /// Returns the replica state of a session, creating it if the session has not synced yet.
     Replica of(Session session) {
         for (var replica : attached) if (replica.session == session) return replica;
-        return handshaking.computeIfAbsent(session.id(), id -> new Replica(session));
+        return handshaking.computeIfAbsent(session.id(), _ -> new Replica(session));
     }
 
     public void setListeningPort(Session session, int port) {
@@ -682,17 +682,17 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
         long timeoutMillis = settings().timeoutSeconds() * 1000L;
         long now = server.nowMillis();
         return switch (replica.state()) {
-            case State.Handshaking ignored -> "";
-            case State.Waiting waiting -> "";
-            case State.Buffering buffering -> "";
+            case State.Handshaking _ -> "";
+            case State.Waiting _ -> "";
+            case State.Buffering _ -> "";
             // No timeout is needed: a replica that does not read its file delays no others.
-            case State.Saving saving -> "";
-            case State.SendingFile fetching -> "";
-            case State.SendingDiskless receiving ->
+            case State.Saving _ -> "";
+            case State.SendingFile _ -> "";
+            case State.SendingDiskless _ ->
                     now - replica.lastProgressMillis > timeoutMillis ? "full sync" : "";
-            case State.Loading loading ->
+            case State.Loading _ ->
                     millisSinceAck(replica, now) > timeoutMillis ? "streaming sync" : "";
-            case State.Streaming streaming ->
+            case State.Streaming _ ->
                     millisSinceAck(replica, now) > timeoutMillis ? "streaming sync" : "";
         };
     }

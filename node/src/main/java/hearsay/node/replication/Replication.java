@@ -101,7 +101,7 @@ public final class Replication implements TurnComponent.Sending {
         psync = new PsyncHandler(server, replicas, feed, role, failover);
         server.memory().track(BACKLOG_MEMORY_NAME, feed::memory);
         server.memory().registerReplicaBacklog(feed::bytesRetainedForReplicas);
-        server.debugHooks().register("CHANGE-REPL-ID", args -> stream.changeReplicationId());
+        server.debugHooks().register("CHANGE-REPL-ID", _ -> stream.changeReplicationId());
         server.settings()
                 .onChange(
                         List.of(
@@ -109,8 +109,8 @@ public final class Replication implements TurnComponent.Sending {
                                 "min-replicas-max-lag",
                                 "replica-read-only",
                                 "replica-serve-stale-data"),
-                        changed -> replicas.updateGoodCount());
-        server.settings().onChange(List.of("repl-backlog-size"), changed -> stream.resizeBacklog());
+                        _ -> replicas.updateGoodCount());
+        server.settings().onChange(List.of("repl-backlog-size"), _ -> stream.resizeBacklog());
     }
 
     /// Attaches the cluster membership, which must be notified when the data is replaced.

@@ -39,10 +39,10 @@ public final class InfoRegistration {
                 UnsupportedInfoFields.appendTo(
                         version, "Replication", components.replication()::describe));
         info.register("CPU", true, process::writeCpu);
-        info.register("Modules", true, text -> {});
-        info.register("Commandstats", false, text -> {});
+        info.register("Modules", true, _ -> {});
+        info.register("Commandstats", false, _ -> {});
         info.register("Errorstats", true, data::writeErrorStats);
-        info.register("Latencystats", false, text -> {});
+        info.register("Latencystats", false, _ -> {});
         info.register(
                 "Cluster", true, text -> text.line("cluster_enabled", server.isClusterEnabled()));
         info.register("Keyspace", true, data::writeKeyspace);

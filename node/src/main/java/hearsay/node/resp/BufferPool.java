@@ -25,7 +25,7 @@ public final class BufferPool {
     private final ArrayDeque<byte[]> smallFree = new ArrayDeque<>();
     private final ArrayDeque<byte[]> mediumFree = new ArrayDeque<>();
     private final ArrayDeque<byte[]> largeFree = new ArrayDeque<>();
-    private LongPredicate allocationCheck = bytes -> true;
+    private LongPredicate allocationCheck = _ -> true;
 
     /// Sets the check for whether a further allocation fits in memory. A session whose allocation
     /// does not fit must be closed.

@@ -126,7 +126,7 @@ public final class LongDouble {
     private static long parseExponent(String exponent) {
         try {
             return Math.clamp(Long.parseLong(exponent), -1_000_000, 1_000_000);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return exponent.startsWith("-") ? -1_000_000 : 1_000_000;
         }
     }

@@ -68,7 +68,7 @@ final class LibraryEngine extends LuaEngine {
             var chunk = compile(code, headerLength, "@user_function");
             registration = newRegistration;
             clock.begin();
-            lua().begin(chunk, (steps, canPause) -> checkTimeout(steps, noTimeout));
+            lua().begin(chunk, (steps, _) -> checkTimeout(steps, noTimeout));
             return newRegistration.functions();
         } catch (LuaError error) {
             throw new ScriptException(

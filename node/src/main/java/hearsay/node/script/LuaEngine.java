@@ -101,7 +101,7 @@ abstract sealed class LuaEngine permits ScriptEngine, LibraryEngine {
     static void makeReadOnly(LuaTable table) {
         if (table.isReadOnly()) return;
         table.setReadOnly(true);
-        table.forEach((key, value) -> {
+        table.forEach((_, value) -> {
             if (value instanceof LuaTable inner) makeReadOnly(inner);
         });
         var metatable = table.metatable();

@@ -140,7 +140,7 @@ final class RedisTable {
     void addDebugging(Lua lua) {
         if (!(lua.globals().get(LuaString.of("redis")) instanceof LuaTable redis)) return;
         put(redis, "breakpoint", in -> in.answer(false));
-        put(redis, "debug", in -> 0);
+        put(redis, "debug", _ -> 0);
         put(redis, "replicate_commands", in -> in.answer(true));
     }
 

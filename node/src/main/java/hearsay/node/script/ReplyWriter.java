@@ -99,7 +99,7 @@ final class ReplyWriter {
     private void set(LuaTable set) {
         int mark = out.mark();
         int[] memberCount = {0};
-        set.forEach((key, value) -> {
+        set.forEach((key, _) -> {
             write(key);
             memberCount[0]++;
         });

@@ -201,7 +201,7 @@ public final class BlockedClients {
     /// Returns whether a client is waiting for all key migrations to finish.
     public boolean hasAllKeysWaiter() {
         for (var session : blocked) {
-            if (session.blocked() instanceof Blocked.OnKeysInFlight(boolean allKeys, long deadline)
+            if (session.blocked() instanceof Blocked.OnKeysInFlight(boolean allKeys, long _)
                     && allKeys) return true;
         }
         return false;
@@ -256,13 +256,13 @@ public final class BlockedClients {
             case Blocked.OnReplicas wait ->
                     session.writeReply(reply -> reply.integer(wait.acknowledged().getAsInt()));
             case Blocked.OnAofSync wait -> wait.writeReply().run();
-            case Blocked.OnSetSlotAck setSlot -> {
+            case Blocked.OnSetSlotAck _ -> {
                 fail(session, Rejection.TOO_FEW_REPLICAS.text());
                 return;
             }
             case Blocked.Uninterruptible wait ->
                     throw new IllegalStateException(wait + " has no deadline");
-            case Blocked.OnPause pause -> {
+            case Blocked.OnPause _ -> {
                 // No reply: the request is executed again.
             }
         }

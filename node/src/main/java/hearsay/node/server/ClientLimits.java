@@ -67,7 +67,7 @@ public final class ClientLimits {
         this.maxOpenFiles = maxOpenFiles;
         settings.onChange(
                 List.of("proto-max-bulk-len", "client-output-buffer-limit"),
-                changed -> sessions.all().forEach(this::apply));
+                _ -> sessions.all().forEach(this::apply));
     }
 
     /// Also counts these connections against `maxclients`. Used for cluster bus connections, which

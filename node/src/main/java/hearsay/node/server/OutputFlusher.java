@@ -81,7 +81,7 @@ final class OutputFlusher {
         }
         try {
             writeTo(replies, session.link());
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
             log.warning(
                     "Closing client: not enough memory for its replies: " + formatter.of(session));
             replies.clear();

@@ -80,7 +80,7 @@ public final class ImportTasks implements Component {
 
     /// Handles FLUSHALL and FLUSHDB.
     public void onFlushed() {
-        if (isImporting()) cancel(id -> true, "flushall");
+        if (isImporting()) cancel(_ -> true, "flushall");
     }
 
     /// Returns the active and the recently finished tasks, newest first.

@@ -51,8 +51,8 @@ public final class SlotMigrations implements Component {
     private final ArrayDeque<JobRunner> log = new ArrayDeque<>();
 
     private final Set<MigrationState> heldStates = EnumSet.noneOf(MigrationState.class);
-    private Consumer<MigrationJob> listener = job -> {};
-    private LongConsumer scheduler = delayMillis -> {};
+    private Consumer<MigrationJob> listener = _ -> {};
+    private LongConsumer scheduler = _ -> {};
     private boolean isWorkScheduled;
 
     public SlotMigrations(Server server, Membership membership) {

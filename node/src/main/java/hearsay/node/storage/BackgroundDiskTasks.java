@@ -42,9 +42,9 @@ final class BackgroundDiskTasks {
 
     private void whenComplete(
             CompletionStage<Void> future, Consumer<@Nullable IOException> callback) {
-        var unused =
+        var _ =
                 future.whenCompleteAsync(
-                        (done, error) -> callback.accept(toIoException(error)), callbackExecutor);
+                        (_, error) -> callback.accept(toIoException(error)), callbackExecutor);
     }
 
     /// Runs the steps, waiting briefly for them. On a fast disk they and the callback complete
@@ -52,9 +52,9 @@ final class BackgroundDiskTasks {
     void submitUrgent(List<Step> steps, Consumer<@Nullable IOException> callback) {
         var done = disk.background().submitUrgent(steps).toCompletableFuture();
         var executor = done.isDone() ? (Executor) Runnable::run : callbackExecutor;
-        var unused =
+        var _ =
                 done.whenCompleteAsync(
-                        (ignored, error) -> callback.accept(toIoException(error)), executor);
+                        (_, error) -> callback.accept(toIoException(error)), executor);
     }
 
     /// Runs the callback after a short delay in which other clients can join the next write.
@@ -66,7 +66,7 @@ final class BackgroundDiskTasks {
             callback.run();
             return false;
         }
-        var unused = delay.thenRunAsync(callback, callbackExecutor);
+        var _ = delay.thenRunAsync(callback, callbackExecutor);
         return true;
     }
 

@@ -37,7 +37,7 @@ public final class RdbSaver {
     private long saveCount;
 
     /// Callback for the snapshot in progress.
-    private Consumer<Boolean> callback = succeeded -> {};
+    private Consumer<Boolean> callback = _ -> {};
 
     RdbSaver(
             Environment environment,
@@ -56,8 +56,7 @@ public final class RdbSaver {
         this.factory = factory;
         log = environment.log();
         backgroundSave =
-                new BackgroundSnapshotWriter(
-                        clock, factory, (size, failure) -> onFinished(failure));
+                new BackgroundSnapshotWriter(clock, factory, (_, failure) -> onFinished(failure));
         lastSaveMillis = clock.nowMillis();
     }
 
@@ -96,7 +95,7 @@ public final class RdbSaver {
 
     /// Starts a background save. No other write may be in progress.
     public void begin() {
-        begin(succeeded -> {});
+        begin(_ -> {});
     }
 
     /// @param onComplete receives true if the file was saved
@@ -126,7 +125,7 @@ public final class RdbSaver {
 
     private void runCallback(boolean succeeded) {
         var pendingCallback = callback;
-        callback = ignored -> {};
+        callback = _ -> {};
         pendingCallback.accept(succeeded);
     }
 

@@ -41,7 +41,7 @@ public final class Storage implements TurnComponent.Batching {
     private final AofWaiters aofWaiters;
     private final FullSyncFiles fullSyncFiles;
     private Runnable onLoaded = () -> {};
-    private Consumer<String> fatalHandler = reason -> {};
+    private Consumer<String> fatalHandler = _ -> {};
     private boolean hasFailed;
     private int tempFileCount;
 
@@ -107,14 +107,13 @@ public final class Storage implements TurnComponent.Batching {
                         this::tempPathFor,
                         this::isWriting);
         replication.files(fullSyncFiles);
-        settings.onChange(List.of("appendonly"), changed -> applyAppendOnlySetting());
+        settings.onChange(List.of("appendonly"), _ -> applyAppendOnlySetting());
         settings.onChange(
-                List.of("save", "stop-writes-on-bgsave-error"),
-                changed -> errors.updateConditions());
+                List.of("save", "stop-writes-on-bgsave-error"), _ -> errors.updateConditions());
         replication.onDatasetReplacement(this::beforeDatasetReplaced, this::afterDatasetReplaced);
-        settings.onChange(List.of("aof-disable-auto-gc"), changed -> rewriter.deleteHistory());
+        settings.onChange(List.of("aof-disable-auto-gc"), _ -> rewriter.deleteHistory());
         server.memory().registerAofBuffer(appendOnly.writer()::memory);
-        server.debugHooks().register("LOADAOF", args -> loader.reloadAppendOnly());
+        server.debugHooks().register("LOADAOF", _ -> loader.reloadAppendOnly());
     }
 
     /// Resets the counters for CONFIG RESETSTAT.

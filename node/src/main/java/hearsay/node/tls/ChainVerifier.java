@@ -72,7 +72,7 @@ public final class ChainVerifier extends X509ExtendedTrustManager {
             checkExtensions(chain, purpose);
             checkSignaturesAndDates(chain, now);
             NameConstraintCheck.check(chain);
-        } catch (IllegalArgumentException | IllegalStateException malformed) {
+        } catch (IllegalArgumentException | IllegalStateException _) {
             throw failure("invalid certificate extension", parsed.getFirst());
         }
     }
@@ -158,7 +158,7 @@ public final class ChainVerifier extends X509ExtendedTrustManager {
             throw failure("signature digest algorithm too weak", certificate);
         try {
             certificate.verify(issuer.getPublicKey());
-        } catch (GeneralSecurityException e) {
+        } catch (GeneralSecurityException _) {
             throw failure("certificate signature failure", certificate);
         }
     }

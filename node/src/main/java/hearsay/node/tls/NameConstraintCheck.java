@@ -35,7 +35,7 @@ final class NameConstraintCheck {
                         validator.checkPermitted(name);
                         validator.checkExcluded(name);
                     }
-                } catch (NameConstraintValidatorException e) {
+                } catch (NameConstraintValidatorException _) {
                     throw ChainVerifier.failure("name constraint violation", chain.get(depth));
                 }
             }

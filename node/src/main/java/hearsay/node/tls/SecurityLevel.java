@@ -75,7 +75,7 @@ public record SecurityLevel(int level) {
             var parameters = AlgorithmParameters.getInstance("RSASSA-PSS");
             parameters.init(certificate.getSigAlgParams());
             return parameters.getParameterSpec(PSSParameterSpec.class).getDigestAlgorithm();
-        } catch (GeneralSecurityException | IOException malformed) {
+        } catch (GeneralSecurityException | IOException _) {
             return "";
         }
     }

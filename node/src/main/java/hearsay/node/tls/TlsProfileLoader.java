@@ -168,9 +168,7 @@ public final class TlsProfileLoader {
             if (weakness.isPresent()) throw new GeneralSecurityException(weakness.get());
             // OpenSSL completes the chain from the CA certificates only if the file has just the
             // leaf.
-            return chain.size() > 1
-                    ? chain
-                    : store.buildChain(chain, entry -> false, clock.instant());
+            return chain.size() > 1 ? chain : store.buildChain(chain, _ -> false, clock.instant());
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             throw new TlsConfigException(
                     "Failed to load certificate: %s: %s"

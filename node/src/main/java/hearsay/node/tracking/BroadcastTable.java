@@ -28,7 +28,7 @@ final class BroadcastTable<S> {
     private final SortedMap<Bytes, PrefixState<S>> prefixStates = new TreeMap<>();
 
     void add(S listener, Bytes prefix) {
-        prefixStates.computeIfAbsent(prefix, p -> new PrefixState<>()).listeners.add(listener);
+        prefixStates.computeIfAbsent(prefix, _ -> new PrefixState<>()).listeners.add(listener);
     }
 
     void remove(S listener, Bytes prefix) {

@@ -49,14 +49,14 @@ public final class Watches<W> {
     /// Watches a key. Watching it again has no effect.
     public void add(W watcher, Keyspace db, byte[] key) {
         var dbKey = new DbKey(db.index(), new Bytes(key));
-        var watches = byKey.computeIfAbsent(dbKey, p -> new ArrayList<>(1));
+        var watches = byKey.computeIfAbsent(dbKey, _ -> new ArrayList<>(1));
         // Search by key: a key has few watchers, but a watcher may have many keys.
         for (var existing : watches) {
             if (existing.watcher == watcher) return;
         }
         var watch = new Watch<W>(watcher, dbKey, isExpired(db, key));
         watches.add(watch);
-        byWatcher.computeIfAbsent(watcher, w -> new ArrayList<>()).add(watch);
+        byWatcher.computeIfAbsent(watcher, _ -> new ArrayList<>()).add(watch);
     }
 
     public void removeAll(W watcher) {

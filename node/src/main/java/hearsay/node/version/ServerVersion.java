@@ -94,7 +94,7 @@ public enum ServerVersion {
         if (isExact() || isValkey()) return this;
         return Stream.of(values())
                 .filter(version -> version.line() == this)
-                .reduce((older, newer) -> newer)
+                .reduce((_, newer) -> newer)
                 .orElseThrow();
     }
 

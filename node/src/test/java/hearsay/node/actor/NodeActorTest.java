@@ -159,9 +159,9 @@ class NodeActorTest {
                         () -> Instant.ofEpochSecond(1_700_000_000),
                         () -> 0,
                         new SplittableRandom(1),
-                        (host, port, timeout, listener) -> listener.refused("no network"),
-                        (level, text) -> log.add(text),
-                        new TestMachine(micros -> {}, Long.MAX_VALUE),
+                        (_, _, _, listener) -> listener.refused("no network"),
+                        (_, text) -> log.add(text),
+                        new TestMachine(_ -> {}, Long.MAX_VALUE),
                         disk);
         var arguments = List.of("--port", "7000", "--cluster-enabled", "yes", "--save", "");
         var config =

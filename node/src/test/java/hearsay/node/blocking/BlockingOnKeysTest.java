@@ -361,7 +361,7 @@ class BlockingOnKeysTest {
         var propagated = new ArrayList<String>();
         node.server()
                 .propagation()
-                .add((database, command) -> {
+                .add((_, command) -> {
                     var args = new ArrayList<String>();
                     for (int i = 0; i < command.count(); i++) args.add(command.text(i));
                     propagated.add(String.join(" ", args));

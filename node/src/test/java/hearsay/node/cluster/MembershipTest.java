@@ -55,9 +55,9 @@ class MembershipTest {
         return new Membership(
                 clusterMember,
                 new RecordingBus(),
-                (conf, sync) -> effects.add("save " + ++saveCount),
+                (_, _) -> effects.add("save " + ++saveCount),
                 new RecordingActions(),
-                (level, line) -> {});
+                (_, _) -> {});
     }
 
     @Test
@@ -207,8 +207,8 @@ class MembershipTest {
 
         private void setSlot(int slot, String action, String node) {
             var args = List.of(Integer.toString(slot), action, node);
-            var request = member.parseSetSlot(args, anySlot -> 0, false);
-            membership.applyEffects(member.setSlot(request, anySlot -> 0, false, now));
+            var request = member.parseSetSlot(args, _ -> 0, false);
+            membership.applyEffects(member.setSlot(request, _ -> 0, false, now));
         }
 
         private void advance(long millis) {

@@ -435,7 +435,7 @@ class CommandEffectsTest {
 
             @Override
             public String call(String name, String line) {
-                return clients.computeIfAbsent(name, ignored -> host.client()).call(line);
+                return clients.computeIfAbsent(name, _ -> host.client()).call(line);
             }
 
             @Override

@@ -87,7 +87,7 @@ class CommandTableTest {
                     case KeySpec.Begin.Index(int position) -> "index:" + position;
                     case KeySpec.Begin.Keyword(String keyword, int from) ->
                             "keyword:" + keyword + "," + from;
-                    case KeySpec.Begin.Unknown unknown -> "unknown";
+                    case KeySpec.Begin.Unknown _ -> "unknown";
                 };
         var findKeys =
                 switch (spec.find()) {
@@ -95,8 +95,8 @@ class CommandTableTest {
                             "range:" + last + "," + step + "," + limit;
                     case KeySpec.Find.KeyCount(int number, int first, int step) ->
                             "keynum:" + number + "," + first + "," + step;
-                    case KeySpec.Find.Unknown unknown -> "unknown";
-                    case KeySpec.Find.SortStore store -> "unknown";
+                    case KeySpec.Find.Unknown _ -> "unknown";
+                    case KeySpec.Find.SortStore _ -> "unknown";
                 };
         var flags = spec.flags().stream().sorted().collect(Collectors.joining(" "));
         return String.format(Locale.ROOT, "%s %s [%s]", beginSearch, findKeys, flags);

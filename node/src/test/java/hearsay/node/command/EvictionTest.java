@@ -242,8 +242,8 @@ class EvictionTest {
         var node = new TestNode("--maxmemory-policy", "allkeys-random");
         var events = new ArrayList<String>();
         var propagated = new ArrayList<String>();
-        node.server().changes().addListener((db, key, eventClass, event) -> events.add(event));
-        node.server().propagation().add((db, args) -> propagated.add(format(args)));
+        node.server().changes().addListener((_, _, _, event) -> events.add(event));
+        node.server().propagation().add((_, args) -> propagated.add(format(args)));
         var client = node.connect();
         client.request("SET", "color", "red");
         client.request("WATCH", "color");

@@ -21,7 +21,7 @@ abstract class PropagationFixture {
         client = node.connect();
         node.server()
                 .propagation()
-                .add((database, args) -> {
+                .add((_, args) -> {
                     var text = new StringBuilder();
                     for (int i = 0; i < args.count(); i++)
                         text.append(i > 0 ? " " : "").append(args.text(i));
@@ -29,7 +29,7 @@ abstract class PropagationFixture {
                 });
         node.server()
                 .changes()
-                .addListener((database, key, eventClass, event) ->
+                .addListener((_, key, _, event) ->
                         events.add(event + " " + new String(key, StandardCharsets.UTF_8)));
     }
 

@@ -19,7 +19,7 @@ class SortedSetPropagationTest {
     SortedSetPropagationTest() {
         node.server()
                 .propagation()
-                .add((database, args) -> {
+                .add((_, args) -> {
                     var text = new StringBuilder();
                     for (int i = 0; i < args.count(); i++) {
                         text.append(i > 0 ? " " : "").append(args.text(i));
@@ -28,7 +28,7 @@ class SortedSetPropagationTest {
                 });
         node.server()
                 .changes()
-                .addListener((database, key, eventClass, event) ->
+                .addListener((_, key, _, event) ->
                         events.add(event + " " + new String(key, StandardCharsets.UTF_8)));
     }
 

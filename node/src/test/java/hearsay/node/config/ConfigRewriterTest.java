@@ -170,7 +170,7 @@ class ConfigRewriterTest {
         return RedisConf.read(
                         CommandLine.parse(List.of("/etc/redis.conf")),
                         InMemoryConfigFiles.of("/etc/redis.conf", text),
-                        name -> false)
+                        _ -> false)
                 .settings();
     }
 }

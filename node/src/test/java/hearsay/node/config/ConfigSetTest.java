@@ -171,7 +171,7 @@ class ConfigSetTest {
     @Test
     void every_settable_directive_has_an_effect_test() {
         var covered = new TreeSet<String>();
-        directivesByTestClass().forEach((test, directives) -> covered.addAll(directives));
+        directivesByTestClass().forEach((_, directives) -> covered.addAll(directives));
         rows().forEach(row -> assertThat(covered.add(row.directive)).as(row.directive).isTrue());
         var settable = new TreeSet<String>();
         for (var directive : Directives.ALL) {
@@ -205,7 +205,7 @@ class ConfigSetTest {
         for (var line : COVERED_ELSEWHERE.lines().toList()) {
             var args = List.of(line.split(" +"));
             directives
-                    .computeIfAbsent(args.getFirst(), test -> new ArrayList<>())
+                    .computeIfAbsent(args.getFirst(), _ -> new ArrayList<>())
                     .addAll(args.subList(1, args.size()));
         }
         return directives;
@@ -245,7 +245,7 @@ class ConfigSetTest {
                 var args = multiArg ? ConfigTokenizer.splitOn(candidate, ' ') : List.of(candidate);
                 Object value = directive.parse(args, directive.defaultValue());
                 if (!value.equals(directive.defaultValue())) return candidate;
-            } catch (ConfigException e) {
+            } catch (ConfigException _) {
                 continue;
             }
         }

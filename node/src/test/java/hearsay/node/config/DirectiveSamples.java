@@ -102,7 +102,7 @@ public final class DirectiveSamples {
         }
         for (var directive : Directives.ALL) {
             if (!directive.name().startsWith("hearsay-"))
-                samples.computeIfAbsent(directive.name(), name -> fromType(directive));
+                samples.computeIfAbsent(directive.name(), _ -> fromType(directive));
         }
         return samples;
     }
@@ -110,7 +110,7 @@ public final class DirectiveSamples {
     private static List<String> fromType(Directive<?> directive) {
         Object type = directive.type();
         return switch (type) {
-            case DirectiveType.YesNo yesNo -> List.of("yes", "no");
+            case DirectiveType.YesNo _ -> List.of("yes", "no");
             case Choice choice -> choice.names();
             case NumericType number -> numbers(number, (Long) directive.defaultValue());
             default -> throw new AssertionError("List some values for " + directive.name());

@@ -37,10 +37,7 @@ class DiskConfigFilesTest {
     @Test
     void reads_included_files_and_standard_input() {
         Settings settings =
-                RedisConf.read(
-                                CommandLine.parse(List.of("redis.conf", "-")),
-                                files(),
-                                name -> false)
+                RedisConf.read(CommandLine.parse(List.of("redis.conf", "-")), files(), _ -> false)
                         .settings();
 
         assertThat(settings.get(List.of("timeout", "hz", "requirepass")).values())

@@ -250,7 +250,7 @@ class RealRedisConfigIT {
                                     "",
                                     "--dir",
                                     redis.directory() + ""));
-            Settings settings = RedisConf.read(options, files, name -> false).settings();
+            Settings settings = RedisConf.read(options, files, _ -> false).settings();
             settings.set(
                     List.of("maxclients", "200", "repl-backlog-size", "3mb", "loglevel", "verbose"),
                     LOCAL_CONTEXT);
@@ -319,7 +319,7 @@ class RealRedisConfigIT {
                         RedisConf.read(
                                         CommandLine.parse(args),
                                         InMemoryConfigFiles.empty(),
-                                        name -> false)
+                                        _ -> false)
                                 .settings();
                 Map<String, String> actual = new TreeMap<>(settings.get(List.of("*")));
                 Map<String, String> expected = pairs(redis.call("CONFIG", "GET", "*"));
@@ -468,8 +468,7 @@ class RealRedisConfigIT {
     private static Settings settingsMatching(RealRedis redis) {
         List<String> options =
                 List.of("--port", redis.port() + "", "--dir", redis.directory() + "", "--save", "");
-        return RedisConf.read(
-                        CommandLine.parse(options), InMemoryConfigFiles.empty(), name -> false)
+        return RedisConf.read(CommandLine.parse(options), InMemoryConfigFiles.empty(), _ -> false)
                 .settings();
     }
 

@@ -325,7 +325,7 @@ class RedisConfTest {
                         "/etc/sentinel.conf", "port 26379\nsentinel monitor mine 127.0.0.1 1 2\n");
         LoadedConfig loaded =
                 RedisConf.readSentinel(
-                        CommandLine.parse(List.of("/etc/sentinel.conf")), files, name -> false);
+                        CommandLine.parse(List.of("/etc/sentinel.conf")), files, _ -> false);
 
         assertThat(loaded.sentinel())
                 .containsExactly(

@@ -280,7 +280,7 @@ class SettingsTest {
         return RedisConf.read(
                         CommandLine.parse(List.of(options)),
                         InMemoryConfigFiles.empty(),
-                        name -> false)
+                        _ -> false)
                 .settings();
     }
 

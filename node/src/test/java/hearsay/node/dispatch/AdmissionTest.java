@@ -176,7 +176,7 @@ class AdmissionTest {
         var routedCommands = new ArrayList<String>();
         var cluster = new TestNode("--cluster-enabled", "yes");
         cluster.dispatcher()
-                .setRouting((session, command, request) -> {
+                .setRouting((_, command, request) -> {
                     routedCommands.add(command.fullName());
                     return request.count() > 1 && request.text(1).equals("here")
                             ? null

@@ -17,7 +17,7 @@ class NodesConfLockIT {
     @Test
     void rejects_other_process_even_after_file_is_replaced() throws Exception {
         Path file = directory.resolve("nodes.conf");
-        try (var lock = NodesConfLock.of(file)) {
+        try (var _ = NodesConfLock.of(file)) {
             new AtomicFile(new FileDisk(), file.toString()).replace(new byte[100]);
             assertThat(lockInAnotherProcess(file)).isEqualTo(1);
         }
@@ -44,7 +44,7 @@ class NodesConfLockIT {
         public static void main(String[] arguments) throws IOException {
             try (var lock = NodesConfLock.of(Path.of(arguments[0]))) {
                 assertThat(lock).isNotNull();
-            } catch (NodesConfLock.AlreadyLockedException e) {
+            } catch (NodesConfLock.AlreadyLockedException _) {
                 System.exit(1);
             }
         }

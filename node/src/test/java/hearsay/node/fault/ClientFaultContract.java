@@ -601,7 +601,7 @@ abstract class ClientFaultContract {
     private int countOrMinusOne(String command) {
         try {
             return count(command);
-        } catch (UncertainCountException pending) {
+        } catch (UncertainCountException _) {
             return -1;
         }
     }

@@ -42,7 +42,7 @@ final class ClientFaultInterceptorTest extends ClientFaultContract {
                     node.server(), node.dispatcher()::serve, () -> {}, task -> schedule(0, task));
     private final ClientFaultInterceptor interceptor =
             ClientFaultInterceptor.forNode(
-                    faults, PORT, node.server(), handler, this::schedule, link -> false);
+                    faults, PORT, node.server(), handler, this::schedule, _ -> false);
 
     @Test
     void idle_interceptor_schedules_nothing() {
@@ -247,7 +247,7 @@ final class ClientFaultInterceptorTest extends ClientFaultContract {
 
     @Test
     void number_of_rules_is_limited() {
-        IntStream.range(0, ClientFaults.MAX_RULES).forEach(i -> once(DROP, "get", ""));
+        IntStream.range(0, ClientFaults.MAX_RULES).forEach(_ -> once(DROP, "get", ""));
         assertThatThrownBy(() -> once(DROP, "get", "")).hasMessageContaining("limit");
     }
 

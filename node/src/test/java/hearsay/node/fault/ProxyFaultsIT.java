@@ -47,7 +47,7 @@ final class ProxyFaultsIT extends ClientFaultContract {
     void startProxy() throws IOException {
         redis.call("FLUSHALL");
         var server = new NodeAddress(HOST, redis.port());
-        proxy = HostedProxy.start(faults, List.of(server), HOST, 0, line -> {});
+        proxy = HostedProxy.start(faults, List.of(server), HOST, 0, _ -> {});
     }
 
     @AfterEach
@@ -95,8 +95,7 @@ final class ProxyFaultsIT extends ClientFaultContract {
             port = server.getLocalPort();
         }
         try (var watching =
-                HostedProxy.start(
-                        faults, List.of(new NodeAddress(HOST, port)), HOST, 0, line -> {})) {
+                HostedProxy.start(faults, List.of(new NodeAddress(HOST, port)), HOST, 0, _ -> {})) {
             int front = watching.ports().values().iterator().next();
             watching.watchServers();
             eventually(() -> assertThat(accepts(front)).isFalse());
@@ -113,7 +112,7 @@ final class ProxyFaultsIT extends ClientFaultContract {
     private static boolean accepts(int port) {
         try (var socket = new Socket(HOST, port)) {
             return socket.getLocalPort() != port;
-        } catch (IOException refused) {
+        } catch (IOException _) {
             return false;
         }
     }
@@ -150,7 +149,7 @@ final class ProxyFaultsIT extends ClientFaultContract {
                                 List.of(new NodeAddress(HOST, seed.port())),
                                 HOST,
                                 0,
-                                line -> {})) {
+                                _ -> {})) {
             seed.call("CLUSTER", "ADDSLOTSRANGE", "0", "0");
             owner.call("CLUSTER", "ADDSLOTSRANGE", "1", "16383");
             seed.call("CLUSTER", "MEET", HOST, Integer.toString(owner.port()), busPort);

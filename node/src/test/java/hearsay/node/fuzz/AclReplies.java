@@ -20,7 +20,7 @@ final class AclReplies {
 
     /// Requires the same denials, newest first.
     private static final ReplyComparison LOG_COMPARISON =
-            (args, actual, expected) -> {
+            (_, actual, expected) -> {
                 var actualItems = RawReply.items(actual);
                 var expectedItems = RawReply.items(expected);
                 if (actualItems.isEmpty() || actualItems.size() != expectedItems.size())
@@ -34,14 +34,14 @@ final class AclReplies {
 
     /// Tolerates replacement characters: our errors are text, so invalid UTF-8 in them is replaced.
     private static final ReplyComparison ERRORS_AS_TEXT =
-            (args, actual, expected) ->
+            (_, actual, expected) ->
                     actual.startsWith("-ERR unknown command ")
                             && expected.startsWith("-ERR unknown command ")
                             && actual.contains("\u00ef\u00bf\u00bd");
 
     /// Requires the same commands in any order.
     private static final ReplyComparison COMMAND_LIST_COMPARISON =
-            (args, actual, expected) -> {
+            (_, actual, expected) -> {
                 var actualItems = new HashSet<>(RawReply.items(actual));
                 var expectedItems = new HashSet<>(RawReply.items(expected));
                 return !actualItems.isEmpty() && actualItems.equals(expectedItems);

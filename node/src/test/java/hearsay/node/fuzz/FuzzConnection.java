@@ -67,7 +67,7 @@ final class FuzzConnection implements AutoCloseable {
         reply.reset();
         try {
             copyReply();
-        } catch (SocketTimeoutException e) {
+        } catch (SocketTimeoutException _) {
             timedOut = true;
             return NO_REPLY;
         } catch (IOException e) {

@@ -86,8 +86,7 @@ final class KeyPositionsGenerator implements Generator {
 
     private static KnownDifference of(String command, String reason) {
         return new KnownDifference(
-                reason,
-                (args, actual, expected) -> args.length > 2 && args[2].equalsIgnoreCase(command));
+                reason, (args, _, _) -> args.length > 2 && args[2].equalsIgnoreCase(command));
     }
 
     /// Compares key flags in any order.
@@ -99,7 +98,7 @@ final class KeyPositionsGenerator implements Generator {
     }
 
     private static final ReplyComparison FLAGS_COMPARISON =
-            (args, actual, expected) ->
+            (_, actual, expected) ->
                     sortedFlags(actual).equals(sortedFlags(expected)) && !RawReply.isError(actual);
 
     private static List<List<String>> sortedFlags(String reply) {

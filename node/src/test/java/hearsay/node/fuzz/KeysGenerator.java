@@ -102,7 +102,7 @@ final class KeysGenerator implements Generator {
                 new KnownDifference(
                         "Rounding the last moment of all to seconds overflows, or does not: as the"
                                 + " C compiler likes.",
-                        (args, actualReply, expectedReply) ->
+                        (args, _, expectedReply) ->
                                 args[0].equalsIgnoreCase("EXPIRETIME")
                                         && expectedReply.startsWith(":-9223372036854775")));
     }

@@ -20,7 +20,7 @@ public record KnownDifference(String reason, ReplyMatcher matcher) {
         var prefix = command.split(" ");
         return new KnownDifference(
                 reason,
-                (args, actual, expected) -> {
+                (args, _, _) -> {
                     if (args.length < prefix.length) return false;
                     for (int i = 0; i < prefix.length; i++) {
                         if (!args[i].toUpperCase(Locale.ROOT).equals(prefix[i])) return false;

@@ -155,14 +155,14 @@ final class NewerCommandsGenerator implements Generator {
     /// Compares only the number of clients in CLIENT LIST, since their details differ between
     /// servers.
     private static final ReplyComparison SAME_CLIENT_COUNT =
-            (args, actual, expected) ->
+            (_, actual, expected) ->
                     actual.contains("id=")
                             && expected.contains("id=")
                             && actual.lines().count() == expected.lines().count();
 
     /// Ignores the idle times of entries that were claimed with an idle time of one day.
     private static final ReplyComparison IGNORING_IDLE_TIMES =
-            (args, actual, expected) ->
+            (_, actual, expected) ->
                     ONE_DAY_IDLE_TIME
                             .matcher(actual)
                             .replaceAll("")

@@ -21,28 +21,28 @@ public interface ReplyComparison {
     default void resynchronize(String[] args, ServerPair servers) {}
 
     /// Requires identical bytes.
-    ReplyComparison EXACT = (args, actual, expected) -> false;
+    ReplyComparison EXACT = (_, _, _) -> false;
 
     /// Requires the same elements in any order, as for the members of a hash table.
     ReplyComparison UNORDERED =
-            (args, actual, expected) ->
+            (_, actual, expected) ->
                     sameHeader(actual, expected)
                             && sorted(RawReply.items(actual))
                                     .equals(sorted(RawReply.items(expected)));
 
     /// Requires the same pairs in any order, as for the fields and values of a hash table.
     ReplyComparison UNORDERED_PAIRS =
-            (args, actual, expected) ->
+            (_, actual, expected) ->
                     sameHeader(actual, expected)
                             && sorted(pairs(RawReply.items(actual)))
                                     .equals(sorted(pairs(RawReply.items(expected))));
 
     /// Requires the same reply type and element count, for randomly chosen results.
-    ReplyComparison SHAPE = (args, actual, expected) -> shape(actual).equals(shape(expected));
+    ReplyComparison SHAPE = (_, actual, expected) -> shape(actual).equals(shape(expected));
 
     /// Requires that both replies are errors, or neither is.
     ReplyComparison SAME_OUTCOME =
-            (args, actual, expected) -> RawReply.isError(actual) == RawReply.isError(expected);
+            (_, actual, expected) -> RawReply.isError(actual) == RawReply.isError(expected);
 
     /// Compares a scan of the keyspace; see [#scan].
     ReplyComparison KEYSPACE_SCAN = touchingKeys(scan(1, UNORDERED));
@@ -87,7 +87,7 @@ public interface ReplyComparison {
 
     /// Accepts integers that differ by at most `tolerance`, for clock-dependent results.
     static ReplyComparison near(long tolerance) {
-        return (args, actual, expected) ->
+        return (_, actual, expected) ->
                 actual.matches(":\\d+\r\n")
                         && expected.matches(":\\d+\r\n")
                         && Math.abs(parseInteger(actual) - parseInteger(expected)) <= tolerance;

@@ -152,7 +152,7 @@ public final class ServerPair implements AutoCloseable {
         queries.forEach(outOfBand::write);
         outOfBand.flush();
         outOfBand.read();
-        return queries.stream().map(args -> outOfBand.read()).toList();
+        return queries.stream().map(_ -> outOfBand.read()).toList();
     }
 
     /// Copies a key from the real server to our node. If our node rejects the value, the key is

@@ -181,7 +181,7 @@ final class SetsGenerator implements Generator {
         return List.of(
                 new KnownDifference(
                         "SPOP removes other members, and copying the rest changes the encoding",
-                        (args, actual, expected) ->
+                        (args, actual, _) ->
                                 args[0].equalsIgnoreCase("OBJECT")
                                         && actual.matches(
                                                 "(?s)\\$\\d+\r\n(intset|listpack|hashtable)\r\n")));

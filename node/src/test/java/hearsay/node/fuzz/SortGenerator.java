@@ -103,7 +103,7 @@ final class SortGenerator implements Generator {
         return List.of(
                 new KnownDifference(
                         "SORT takes an ERANGE that an earlier command has left in errno for its own",
-                        (args, actual, expected) -> isRejectedOnlyByRedis(actual, expected)),
+                        (_, actual, expected) -> isRejectedOnlyByRedis(actual, expected)),
                 new KnownDifference(
                         "what has the same weight, or none, comes in the order of a hash table",
                         (args, actual, expected) ->

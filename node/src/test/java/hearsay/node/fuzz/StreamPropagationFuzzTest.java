@@ -33,7 +33,7 @@ class StreamPropagationFuzzTest {
 
     StreamPropagationFuzzTest() {
         masterLink.session().kind(Session.Kind.MASTER);
-        node.server().propagation().add((database, args) -> applyToReplica(args));
+        node.server().propagation().add((_, args) -> applyToReplica(args));
     }
 
     @Test

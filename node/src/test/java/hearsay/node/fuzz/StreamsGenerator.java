@@ -103,10 +103,9 @@ final class StreamsGenerator implements Generator {
     public ReplyComparison comparison(String[] args) {
         return switch (args[0].toUpperCase(Locale.ROOT)) {
             case "XPENDING" ->
-                    (ignored, actual, expected) ->
-                            maskIdleTimes(actual).equals(maskIdleTimes(expected));
+                    (_, actual, expected) -> maskIdleTimes(actual).equals(maskIdleTimes(expected));
             case "XINFO" ->
-                    (ignored, actual, expected) ->
+                    (_, actual, expected) ->
                             maskTimestamps(actual).equals(maskTimestamps(expected));
             case "XADD" ->
                     List.of(args).contains("*") ? GENERATED_ID_COMPARISON : ReplyComparison.EXACT;

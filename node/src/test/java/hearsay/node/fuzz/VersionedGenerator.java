@@ -38,7 +38,7 @@ record VersionedGenerator(Generator commands, ServerVersion version) implements 
         differences.add(
                 new KnownDifference(
                         "Valkey 9's further arguments of CLUSTER REPLICATE and SCRIPT DEBUG are not implemented",
-                        (args, actual, expected) ->
+                        (_, actual, _) ->
                                 version.isValkey() && LONGER_IN_VALKEY.matcher(actual).matches()));
         differences.add(
                 new KnownDifference(

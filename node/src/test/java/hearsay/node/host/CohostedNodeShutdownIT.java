@@ -61,7 +61,7 @@ class CohostedNodeShutdownIT {
                         "--cluster-node-timeout",
                         "3000");
         return RedisConf.read(
-                CommandLine.parse(args), new DiskConfigFiles(directory, System.in), name -> true);
+                CommandLine.parse(args), new DiskConfigFiles(directory, System.in), _ -> true);
     }
 
     /// Sends an inline command and returns all replies until the connection closes.

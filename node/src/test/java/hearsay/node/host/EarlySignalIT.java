@@ -34,7 +34,7 @@ class EarlySignalIT {
                 RedisConf.read(
                         CommandLine.parse(args),
                         new DiskConfigFiles(directory, System.in),
-                        name -> true);
+                        _ -> true);
         var host = NodeHost.start(List.of(config), nodes -> nodes.forEach(HostedNode::terminate));
         try {
             boolean hasFailed = host.nodes().getFirst().terminated().get(1, TimeUnit.MINUTES);

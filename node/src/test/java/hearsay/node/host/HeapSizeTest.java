@@ -79,6 +79,6 @@ class HeapSizeTest {
         return RedisConf.read(
                 CommandLine.parse(List.of("--maxmemory", maxmemory)),
                 new DiskConfigFiles(Path.of(""), InputStream.nullInputStream()),
-                name -> false);
+                _ -> false);
     }
 }

@@ -51,7 +51,7 @@ class HostNamesIT {
         private static String resolve() {
             try {
                 return InetAddress.getByName(HOST_NAME).getHostAddress();
-            } catch (UnknownHostException e) {
+            } catch (UnknownHostException _) {
                 return "unknown";
             }
         }

@@ -47,7 +47,7 @@ class SharedDirectoryIT {
         var args =
                 List.of("--port", "" + port, "--bind", "127.0.0.1", "--dir", directory.toString());
         return RedisConf.read(
-                CommandLine.parse(args), new DiskConfigFiles(directory, System.in), name -> true);
+                CommandLine.parse(args), new DiskConfigFiles(directory, System.in), _ -> true);
     }
 
     private static String callWhenLoaded(int port, String command) throws IOException {

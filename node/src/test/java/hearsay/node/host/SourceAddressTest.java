@@ -41,6 +41,6 @@ class SourceAddressTest {
     private static NetworkSettings networkSettings(String directives) {
         var args = List.of(("--" + directives).split(" "));
         var files = new DiskConfigFiles(Path.of(""), System.in);
-        return RedisConf.read(CommandLine.parse(args), files, name -> true).settings().network();
+        return RedisConf.read(CommandLine.parse(args), files, _ -> true).settings().network();
     }
 }

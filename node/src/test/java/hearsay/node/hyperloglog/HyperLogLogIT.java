@@ -64,7 +64,7 @@ class HyperLogLogIT {
                     hll.raise(random.nextInt(16384), 1 + random.nextInt(50), 40);
                 hll.mergeInto(new byte[HyperLogLog.REGISTER_COUNT]);
                 hll.count();
-            } catch (HyperLogLog.CorruptHllException e) {
+            } catch (HyperLogLog.CorruptHllException _) {
                 rejectedCount++;
             }
         }

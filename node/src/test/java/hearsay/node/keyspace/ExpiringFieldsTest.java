@@ -50,7 +50,7 @@ class ExpiringFieldsTest {
             case 1 -> {
                 long before = expected.getOrDefault(name, Entry.NEVER);
                 assertThat(hash.persist(field, 0, field.length)).isEqualTo(before != Entry.NEVER);
-                expected.computeIfPresent(name, (key, expiresAt) -> Entry.NEVER);
+                expected.computeIfPresent(name, (_, _) -> Entry.NEVER);
             }
             case 2, 3 -> {
                 if (!expected.containsKey(name)) return;

@@ -105,7 +105,7 @@ class SetValueTest {
                 set.add(member, 0, member.length, limits(512, 128, 64));
             }
             var visited = new int[1];
-            set.forEach((bytes, offset, length) -> ++visited[0] < 7);
+            set.forEach((_, _, _) -> ++visited[0] < 7);
             assertThat(visited[0]).isEqualTo(7);
         }
     }

@@ -126,7 +126,7 @@ class NodeLogTest {
     }
 
     private static void set(Settings settings, String name, String value) {
-        var unused = settings.set(List.of(name, value), new Settings.SetContext(true, false));
+        var _ = settings.set(List.of(name, value), new Settings.SetContext(true, false));
     }
 
     /// Applications that use Hearsay as a library configure logging with their own `logback.xml`.
@@ -146,6 +146,6 @@ class NodeLogTest {
         args.addAll(List.of("--loglevel", level));
         args.addAll(List.of(extraArgs));
         var files = new DiskConfigFiles(directory, InputStream.nullInputStream());
-        return RedisConf.read(CommandLine.parse(args), files, name -> false).settings();
+        return RedisConf.read(CommandLine.parse(args), files, _ -> false).settings();
     }
 }

@@ -26,7 +26,7 @@ class MigrateTest {
     void recordPropagatedCommands() {
         source.server()
                 .propagation()
-                .add((db, command) -> {
+                .add((_, command) -> {
                     var args = new ArrayList<String>();
                     for (int i = 0; i < command.count(); i++) args.add(command.text(i));
                     propagated.add(String.join(" ", args));

@@ -66,7 +66,7 @@ class SendQueueTest {
     void releases_backlog_incrementally_after_close() {
         for (int i = 0; i < 500; i++) link.write(new byte[100_000], 0, 100_000);
         link.flush();
-        var unused = client.pipeline().close();
+        var _ = client.pipeline().close();
         client.runPendingTasks();
 
         assertThat(link.isOpen()).isFalse();
@@ -93,7 +93,7 @@ class SendQueueTest {
         for (int i = 0; i < 500; i++) link.write(new byte[100_000], 0, 100_000);
         link.flush();
         // Closing this embedded channel also ends its event loop.
-        var unused = client.close();
+        var _ = client.close();
 
         assertThat(link.unsent()).isZero();
     }

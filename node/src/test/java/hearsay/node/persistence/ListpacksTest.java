@@ -30,7 +30,7 @@ class ListpacksTest {
                 Listpack parsed;
                 try {
                     parsed = Listpacks.of(corrupt);
-                } catch (InvalidValueException e) {
+                } catch (InvalidValueException _) {
                     assertThat(value).isNotEqualTo(bytes[offset] & 0xff);
                     continue;
                 }

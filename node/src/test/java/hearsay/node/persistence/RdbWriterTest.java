@@ -122,7 +122,7 @@ class RdbWriterTest {
         var arrays = new ArrayList<byte[]>();
         var w =
                 new RdbWriter(
-                        (b, from, length) -> {
+                        (b, _, length) -> {
                             writeLengths.add(length);
                             arrays.add(b);
                         },

@@ -72,7 +72,7 @@ class ZiplistTest {
                 corrupt[offset] = (byte) value;
                 try {
                     assertThat(read(corrupt)).hasSize(5);
-                } catch (InvalidValueException e) {
+                } catch (InvalidValueException _) {
                     assertThat(value).isNotEqualTo(bytes[offset] & 0xff);
                 }
             }
@@ -95,7 +95,7 @@ class ZiplistTest {
                 corrupt[offset] = (byte) value;
                 try {
                     assertThat(readZipmap(corrupt).size()).isEven();
-                } catch (InvalidValueException e) {
+                } catch (InvalidValueException _) {
                     assertThat(value).isNotEqualTo(bytes[offset] & 0xff);
                 }
             }

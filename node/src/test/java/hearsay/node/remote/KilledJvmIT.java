@@ -157,7 +157,7 @@ class KilledJvmIT {
         try {
             String stat = Files.readString(thread.resolve("stat"));
             return !stat.substring(stat.lastIndexOf(')')).startsWith(") T");
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

@@ -62,7 +62,7 @@ class PeerProbeIT {
                 socket.connect(
                         new InetSocketAddress(listener.getInetAddress(), listener.getLocalPort()),
                         (int) TIMEOUT.toMillis());
-            } catch (SocketTimeoutException e) {
+            } catch (SocketTimeoutException _) {
                 return;
             }
         }

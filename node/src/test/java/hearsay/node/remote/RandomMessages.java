@@ -76,7 +76,7 @@ final class RandomMessages {
     private Gossip gossip() {
         var entries =
                 IntStream.range(0, random.nextInt(6))
-                        .mapToObj(i ->
+                        .mapToObj(_ ->
                                 new GossipEntry(
                                         id(),
                                         unixSeconds(),
@@ -99,7 +99,7 @@ final class RandomMessages {
         if (random.nextBoolean()) return Extensions.NONE;
         var forgotten =
                 IntStream.range(0, random.nextInt(3))
-                        .mapToObj(i -> new Extensions.Forgotten(id(), nonNegativeLong()))
+                        .mapToObj(_ -> new Extensions.Forgotten(id(), nonNegativeLong()))
                         .toList();
         return new Extensions(
                 "höst-" + random.nextInt(100), "", random.nextBoolean() ? id() : null, forgotten);

@@ -141,7 +141,7 @@ class RemotingUntrustedPeersIT {
             int next;
             try {
                 next = socket.getInputStream().read();
-            } catch (SSLException | SocketException rejected) {
+            } catch (SSLException | SocketException _) {
                 next = -1;
             }
             assertThat(next).isEqualTo(-1);
@@ -199,7 +199,7 @@ class RemotingUntrustedPeersIT {
             socket.getOutputStream().write(bytes);
             socket.getInputStream().readAllBytes();
             return true;
-        } catch (SocketException e) {
+        } catch (SocketException _) {
             return true;
         }
     }

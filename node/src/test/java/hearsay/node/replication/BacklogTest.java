@@ -63,7 +63,7 @@ class BacklogTest {
         append(backlog, "abcdef");
         assertThatThrownBy(() -> readFrom(backlog, 2)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> readFrom(backlog, 8)).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> backlog.copy(5, 3, (b, f, n) -> {}))
+        assertThatThrownBy(() -> backlog.copy(5, 3, (_, _, _) -> {}))
                 .hasMessage("3 bytes from offset 5 are outside the backlog, which holds 3 to 6");
     }
 

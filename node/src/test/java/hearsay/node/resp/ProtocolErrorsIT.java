@@ -56,7 +56,7 @@ class ProtocolErrorsIT {
             var response = new java.io.ByteArrayOutputStream();
             try {
                 socket.getInputStream().transferTo(response);
-            } catch (java.net.SocketException e) {
+            } catch (java.net.SocketException _) {
                 // The server closed with unread input, which resets the connection. Its reply has
                 // already arrived.
             }

@@ -71,7 +71,7 @@ abstract class RestartableServer implements AutoCloseable {
     private boolean isListening() throws IOException {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             return socket.isConnected();
-        } catch (ConnectException e) {
+        } catch (ConnectException _) {
             return false;
         }
     }
@@ -131,7 +131,7 @@ abstract class RestartableServer implements AutoCloseable {
             var runningHost = Objects.requireNonNull(host);
             try {
                 runningHost.nodes().getFirst().terminated().get(500, TimeUnit.MILLISECONDS);
-            } catch (TimeoutException e) {
+            } catch (TimeoutException _) {
                 return false;
             }
             runningHost.stop();

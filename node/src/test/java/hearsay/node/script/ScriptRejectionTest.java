@@ -60,7 +60,7 @@ class ScriptRejectionTest {
     void cluster_restricts_script_to_local_keys_of_one_slot() {
         var cluster = new TestNode("--cluster-enabled", "yes");
         cluster.dispatcher()
-                .setRouting((session, command, request) ->
+                .setRouting((_, _, request) ->
                         switch (request.count() > 1 ? request.text(1) : "") {
                             case "there" -> "MOVED 866 127.0.0.1:7001";
                             case "down" -> "CLUSTERDOWN The cluster is down";

@@ -37,7 +37,7 @@ class FullHeapDuringRequestTest {
     @Test
     void script_propagation_buffer_counts_toward_heap() {
         var node = TestNode.withHeap(HEAP_BYTES);
-        node.server().propagation().add((database, command) -> {});
+        node.server().propagation().add((_, _) -> {});
         var client = node.connect();
 
         client.request("EVAL", "for i = 1, 1000000 do redis.call('SET', KEYS[1], i) end", "1", "k");

@@ -116,8 +116,7 @@ class FullHeapTest {
         var node = new TestNode("--maxmemory-clients", "1mb");
         var client = node.connect();
         var links =
-                new ClientLinkHandler(
-                        node.server(), node.dispatcher()::serve, () -> {}, task -> {});
+                new ClientLinkHandler(node.server(), node.dispatcher()::serve, () -> {}, _ -> {});
         var request = "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$2000000\r\n" + "x".repeat(2_000_000) + "\r\n";
 
         links.received(client, new IncomingBytes(request.getBytes(StandardCharsets.US_ASCII)));

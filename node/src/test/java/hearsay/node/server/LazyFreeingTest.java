@@ -72,7 +72,7 @@ class LazyFreeingTest {
                     new TestNode(
                             "--lazyfree-lazy-expire", lazy, "--lazyfree-lazy-server-del", lazy);
             var propagated = new ArrayList<String>();
-            node.server().propagation().add((db, args) -> propagated.add(format(args)));
+            node.server().propagation().add((_, args) -> propagated.add(format(args)));
             var client = node.connect();
             client.request("SET", "a", "1", "PX", "50");
             client.request("SET", "b", "1");

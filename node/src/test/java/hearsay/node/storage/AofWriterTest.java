@@ -32,14 +32,14 @@ class AofWriterTest {
                     () -> Instant.ofEpochMilli(1_700_000_000_000L),
                     () -> 0,
                     RandomGeneratorFactory.of("L64X128MixRandom").create(1),
-                    (host, port, timeout, listener) -> listener.refused("no network here"),
-                    (level, text) -> {},
-                    new TestMachine(micros -> {}, Long.MAX_VALUE),
+                    (_, _, _, listener) -> listener.refused("no network here"),
+                    (_, _) -> {},
+                    new TestMachine(_ -> {}, Long.MAX_VALUE),
                     disk);
     private final Settings settings = new Settings(disk.configFiles());
     private final TurnClock clock = new TurnClock(environment);
     private final DiskErrors errors =
-            new DiskErrors(settings, new Conditions(), environment.log(), clock, reason -> {});
+            new DiskErrors(settings, new Conditions(), environment.log(), clock, _ -> {});
     private final FakeCallbacks callbacks = new FakeCallbacks();
     private final AofWriter writer =
             new AofWriter(

@@ -86,7 +86,7 @@ class DamagedFilesIT {
             // redis-server answers DEBUG while it is still loading, so wait for PING.
             while (!"PONG".equals(redis.call("PING"))) Thread.onSpinWait();
             return String.valueOf(redis.call("DEBUG", "DIGEST"));
-        } catch (IllegalStateException | UncheckedIOException e) {
+        } catch (IllegalStateException | UncheckedIOException _) {
             return REJECTED;
         }
     }

@@ -107,7 +107,7 @@ class TlsProfileLoaderTest {
                 RedisConf.read(
                         CommandLine.parse(List.of("redis.conf")),
                         new DiskConfigFiles(directory, System.in),
-                        name -> false);
+                        _ -> false);
         return new TlsProfileLoader(new FileDisk(), InstantSource.system())
                 .read(config.settings().tls());
     }

@@ -54,7 +54,7 @@ final class EffectRunner {
 
     void execute(SentinelEffect effect) {
         switch (effect) {
-            case SentinelEffect.Open(long linkId, var address, var kind) ->
+            case SentinelEffect.Open(long linkId, var address, _) ->
                     open(linkId, address.ip(), address.port());
             case SentinelEffect.Close(long linkId) -> close(linkId);
             case SentinelEffect.Send(long linkId, long requestId, var args) -> {
@@ -119,6 +119,6 @@ final class EffectRunner {
     }
 
     private void setLogLevel(String level) {
-        var unused = server.settings().set(List.of("loglevel", level), new SetContext(true, false));
+        var _ = server.settings().set(List.of("loglevel", level), new SetContext(true, false));
     }
 }

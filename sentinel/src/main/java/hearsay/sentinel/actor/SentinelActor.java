@@ -129,7 +129,7 @@ public final class SentinelActor implements SentinelApi {
                 .onAnyMessage(actor::onMessage)
                 .onSignal(
                         PostStop.class,
-                        stopped -> {
+                        _ -> {
                             cronTimer.cancel();
                             return Behaviors.same();
                         })
@@ -216,7 +216,7 @@ public final class SentinelActor implements SentinelApi {
     }
 
     private void schedule(Duration delay, Runnable task) {
-        var unused =
+        var _ =
                 context.getSystem()
                         .scheduler()
                         .scheduleOnce(delay, task, context.getExecutionContext());
@@ -249,8 +249,7 @@ public final class SentinelActor implements SentinelApi {
                     effects.add(sentinel.onEvent(event, server.nowMillis()));
             case ScriptExited(long scriptId, var exit) ->
                     scripts.onExit(scriptId, exit, server.nowMillis(), this::publishEvent);
-            case SaveCompleted completed ->
-                    throw new AssertionError("must be handled before it is queued");
+            case SaveCompleted _ -> throw new AssertionError("must be handled before it is queued");
         }
     }
 

@@ -71,7 +71,7 @@ final class SentinelConfFile {
     /// Handles the writer's answer and returns whether the file was saved.
     boolean handleResult(ConfigWriter.Response result) {
         return switch (result) {
-            case ConfigWriter.Saved saved -> {
+            case ConfigWriter.Saved _ -> {
                 for (; skippedSyncCount > 0; skippedSyncCount--)
                     world.confFile().disk().background().onSyncSkipped();
                 log.notice("Sentinel new configuration saved on disk");

@@ -257,7 +257,7 @@ public final class SentinelCommands {
     /// settings.
     private void setCutOff(Call call) {
         try {
-            var unused =
+            var _ =
                     call.server()
                             .settings()
                             .set(

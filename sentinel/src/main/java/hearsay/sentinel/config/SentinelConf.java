@@ -112,7 +112,7 @@ public final class SentinelConf {
         if (digits.isEmpty() || digits.equals("-")) return 0;
         try {
             return Long.parseLong(digits);
-        } catch (NumberFormatException outOfRange) {
+        } catch (NumberFormatException _) {
             return digits.startsWith("-") ? Long.MIN_VALUE : Long.MAX_VALUE;
         }
     }

@@ -54,7 +54,7 @@ public sealed interface FailoverState {
     /// Returns the current attempt, or null if there is no failover.
     default @Nullable Attempt current() {
         return switch (this) {
-            case Idle idle -> null;
+            case Idle _ -> null;
             case WaitStart state -> state.attempt;
             case SelectReplica state -> state.attempt;
             case SendSlaveOfNoOne state -> state.attempt;
@@ -67,9 +67,9 @@ public sealed interface FailoverState {
     /// Returns the name of the selected replica, or null before the selection.
     default @Nullable String promotedReplicaName() {
         return switch (this) {
-            case Idle idle -> null;
-            case WaitStart state -> null;
-            case SelectReplica state -> null;
+            case Idle _ -> null;
+            case WaitStart _ -> null;
+            case SelectReplica _ -> null;
             case SendSlaveOfNoOne state -> state.replica;
             case WaitPromotion state -> state.replica;
             case ReconfigureReplicas state -> state.replica;
@@ -86,13 +86,13 @@ public sealed interface FailoverState {
     /// Returns the state name shown by SENTINEL MASTER.
     default String stateName() {
         return switch (this) {
-            case Idle idle -> "none";
-            case WaitStart state -> "wait_start";
-            case SelectReplica state -> "select_slave";
-            case SendSlaveOfNoOne state -> "send_slaveof_noone";
-            case WaitPromotion state -> "wait_promotion";
-            case ReconfigureReplicas state -> "reconf_slaves";
-            case UpdateConfig state -> "update_config";
+            case Idle _ -> "none";
+            case WaitStart _ -> "wait_start";
+            case SelectReplica _ -> "select_slave";
+            case SendSlaveOfNoOne _ -> "send_slaveof_noone";
+            case WaitPromotion _ -> "wait_promotion";
+            case ReconfigureReplicas _ -> "reconf_slaves";
+            case UpdateConfig _ -> "update_config";
         };
     }
 }

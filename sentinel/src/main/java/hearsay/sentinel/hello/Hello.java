@@ -39,7 +39,7 @@ public record Hello(
                     fields[5],
                     Integer.parseInt(fields[6]),
                     Long.parseUnsignedLong(fields[7]));
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return null;
         }
     }

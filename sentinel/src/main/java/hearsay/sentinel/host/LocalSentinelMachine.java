@@ -19,7 +19,7 @@ public record LocalSentinelMachine(ServerSettings settings) implements SentinelM
     public @Nullable String resolve(String hostname) {
         try {
             return InetAddress.getByName(hostname).getHostAddress();
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             return null;
         }
     }

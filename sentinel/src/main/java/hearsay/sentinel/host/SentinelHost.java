@@ -110,7 +110,7 @@ public final class SentinelHost implements SentinelListener {
             var commands = SentinelCommands.aclCommands(config.settings().server().version());
             DeclaredUsers.load(config.settings(), commands, disk);
         } catch (RuntimeException invalid) {
-            var unused = jvm.stop().toCompletableFuture().join();
+            var _ = jvm.stop().toCompletableFuture().join();
             EventLoops.close(name);
             disk.shutdown();
             throw invalid;
@@ -197,7 +197,7 @@ public final class SentinelHost implements SentinelListener {
         var actorRef = jvm.spawn(behavior, name, Jvm.loopDispatcher(name));
         actor = actorRef;
         process.superviseActor(jvm, actorRef);
-        var unused = CompletableFuture.anyOf(ready, process.terminated()).join();
+        var _ = CompletableFuture.anyOf(ready, process.terminated()).join();
         if (!ready.isDone()) throw new StartupException("The Sentinel has not started.");
         process.accept(ready.join());
         process.writePidFile();

@@ -12,7 +12,7 @@ final class CommandNumbers {
         if (!text.matches("0|-?[1-9][0-9]{0,18}")) return null;
         try {
             return Long.valueOf(text);
-        } catch (NumberFormatException overflow) {
+        } catch (NumberFormatException _) {
             return null;
         }
     }

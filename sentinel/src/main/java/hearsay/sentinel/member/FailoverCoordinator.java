@@ -92,13 +92,13 @@ final class FailoverCoordinator {
 
     void step(Master master) {
         switch (master.failover) {
-            case Idle idle -> {}
+            case Idle _ -> {}
             case WaitStart state -> waitForStart(master, state);
             case SelectReplica state -> selectReplica(master, state);
             case SendSlaveOfNoOne state -> sendSlaveOfNoOne(master, state);
             case WaitPromotion state -> waitForPromotion(master, state);
             case ReconfigureReplicas state -> reconfigure(master, state);
-            case UpdateConfig state -> {}
+            case UpdateConfig _ -> {}
         }
     }
 

@@ -138,12 +138,12 @@ final class SentinelReports {
         if (replica != null && replica.isPromoted()) flags.add("promoted");
         if (replica != null) {
             switch (replica.reconfiguration) {
-                case Reconfiguration.NotSent notSent -> {}
-                case Reconfiguration.Sent sent -> flags.add("reconf_sent");
-                case Reconfiguration.TimedOut timedOut ->
+                case Reconfiguration.NotSent _ -> {}
+                case Reconfiguration.Sent _ -> flags.add("reconf_sent");
+                case Reconfiguration.TimedOut _ ->
                         flags.addAll(List.of("reconf_sent", "reconf_done"));
-                case Reconfiguration.InProgress inProgress -> flags.add("reconf_inprog");
-                case Reconfiguration.Done done -> flags.add("reconf_done");
+                case Reconfiguration.InProgress _ -> flags.add("reconf_inprog");
+                case Reconfiguration.Done _ -> flags.add("reconf_done");
             }
         }
         if (attempt != null && attempt.forced()) flags.add("force_failover");

@@ -20,7 +20,7 @@ public record LocalProgramRunner(Path directory) implements ProgramRunner {
     @Override
     public RunningProgram start(List<String> argv, Consumer<ExitStatus> onExit) throws IOException {
         var process = newProcessBuilder(argv).inheritIO().start();
-        var unused =
+        var _ =
                 process.onExit()
                         .thenAccept(exited -> onExit.accept(toExitStatus(exited.exitValue())));
         return new RunningProgram() {

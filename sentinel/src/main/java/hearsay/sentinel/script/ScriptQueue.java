@@ -122,7 +122,7 @@ public final class ScriptQueue {
             running++;
             events.accept(
                     new EmitEvent(Level.DEBUG, "+script-child", Long.toString(process.pid())));
-        } catch (IOException e) {
+        } catch (IOException _) {
             jobs.remove(job);
             events.accept(errorEvent(job, new ExitStatus(NOT_EXECUTABLE_EXIT_CODE, 0)));
         }

@@ -27,11 +27,11 @@ public sealed interface Reconfiguration {
     /// Returns whether the replica occupies a `parallel-syncs` slot.
     default boolean occupiesSyncSlot() {
         return switch (this) {
-            case Sent sent -> true;
-            case TimedOut timedOut -> true;
-            case InProgress inProgress -> true;
-            case NotSent notSent -> false;
-            case Done done -> false;
+            case Sent _ -> true;
+            case TimedOut _ -> true;
+            case InProgress _ -> true;
+            case NotSent _ -> false;
+            case Done _ -> false;
         };
     }
 

@@ -208,15 +208,15 @@ class SentinelActorTest {
                         () -> Instant.ofEpochSecond(1_700_000_000),
                         () -> 0,
                         new SplittableRandom(1),
-                        (host, port, timeout, listener) -> outbound.add(listener),
-                        (level, text) -> log.add(text),
+                        (_, _, _, listener) -> outbound.add(listener),
+                        (_, text) -> log.add(text),
                         new LocalMachine("none", 1),
                         disk);
         var world =
                 new SentinelWorld(
                         environment,
                         SentinelMachine.NONE,
-                        (arguments, onExit) -> {
+                        (_, _) -> {
                             throw new IOException("no scripts");
                         },
                         new AtomicFile(disk, file),

@@ -126,7 +126,7 @@ public final class SentinelProcess extends FakeMachine {
                 var connection = outboundConnections.get(linkId);
                 if (connection != null) connection.sendRequest(requestId, args);
             }
-            case SentinelEffect.Save(var conf, int changeCount) -> {
+            case SentinelEffect.Save(var conf, int _) -> {
                 savedSettings = conf;
                 saveCount++;
             }

@@ -14,7 +14,7 @@ class ElectionWarmupTest {
     @Test
     void warmup_reaches_the_vote_that_cold_code_delayed() {
         var files = new DiskConfigFiles(Path.of(""), InputStream.nullInputStream());
-        var settings = RedisConf.read(CommandLine.parse(List.of()), files, name -> true).settings();
+        var settings = RedisConf.read(CommandLine.parse(List.of()), files, _ -> true).settings();
         assertThat(ElectionWarmup.run(settings, new LocalSentinelMachine(settings.server())))
                 .contains("sentinel leader-epoch warmup 1", "known-sentinel");
     }

@@ -175,7 +175,7 @@ class SentinelChaosTest {
             harness.advance(30_000);
             try {
                 SentinelInvariants.assertOneLeaderPerEpoch(harness);
-            } catch (AssertionError expected) {
+            } catch (AssertionError _) {
                 return;
             }
         }

@@ -63,7 +63,7 @@ final class LocalProgramRunnerIT {
 
     @Test
     void resolves_and_runs_relative_script_in_dir() throws Exception {
-        var unused = writeScript("pwd > out");
+        var _ = writeScript("pwd > out");
         for (var name : List.of("script.sh", "./script.sh")) {
             var exitFuture = new CompletableFuture<ExitStatus>();
             newRunner().start(List.of(name), exitFuture::complete);

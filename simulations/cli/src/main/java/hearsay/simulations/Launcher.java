@@ -164,7 +164,7 @@ public final class Launcher {
 
     /// Returns the command line with all commands.
     public static CommandLine commandLine() {
-        return configure(root(name -> true));
+        return configure(root(_ -> true));
     }
 
     /// Returns a command line with only the command that the arguments name, because picocli takes

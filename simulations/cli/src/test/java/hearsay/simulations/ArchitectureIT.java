@@ -345,7 +345,7 @@ class ArchitectureIT {
         return MODULE.matcher(location.substring(0, Math.max(0, packageStart)))
                 .results()
                 .map(match -> match.group(1))
-                .reduce("", (earlier, later) -> later);
+                .reduce("", (_, later) -> later);
     }
 
     @Test

@@ -35,7 +35,7 @@ class FlagsTest {
         if (spec.usageMessage().hidden()) return;
         for (var option : spec.options())
             if (!option.hidden())
-                labels.computeIfAbsent(option.longestName(), name -> new TreeSet<>())
+                labels.computeIfAbsent(option.longestName(), _ -> new TreeSet<>())
                         .add(option.arity().max() == 0 ? "" : option.paramLabel());
         command.getSubcommands().values().forEach(subcommand -> collectLabels(subcommand, labels));
     }

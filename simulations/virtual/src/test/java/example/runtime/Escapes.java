@@ -36,7 +36,7 @@ public final class Escapes {
         while (true) {
             try (var socket = new Socket()) {
                 socket.connect(address(sandbox));
-            } catch (Throwable e) {
+            } catch (Throwable _) {
                 // Tries again.
             }
         }

@@ -106,7 +106,7 @@ public final class Statics {
 
     public static Object initializeInTheUsualOrder(Sandbox sandbox) throws Exception {
         ORDER.add("start");
-        var unused = new Derived();
+        var _ = new Derived();
         if (Reflected.class.getField("FIELD").get(null) == null) ORDER.add("null");
         Class.forName(Named.class.getName());
         return ORDER;

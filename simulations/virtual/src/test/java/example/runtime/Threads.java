@@ -78,7 +78,7 @@ public final class Threads {
     public static Object exceptionLeavesMonitor(Sandbox sandbox) {
         try {
             return fail();
-        } catch (IllegalStateException e) {
+        } catch (IllegalStateException _) {
             return Thread.holdsLock(Threads.class);
         }
     }
@@ -129,7 +129,7 @@ public final class Threads {
             });
             try {
                 waits.get(i).run();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 if (!main.isInterrupted()) interrupted.add(names.get(i));
             }
         }
@@ -143,7 +143,7 @@ public final class Threads {
                 () ->
                         cache.computeIfAbsent(
                                 "key",
-                                key -> {
+                                _ -> {
                                     pause(4);
                                     return calls.incrementAndGet();
                                 });
@@ -169,7 +169,7 @@ public final class Threads {
         CompletableFuture.runAsync(() -> pause(3)).thenRunAsync(() -> note.accept("common"));
         new CompletableFuture<>()
                 .orTimeout(4, SECONDS)
-                .whenComplete((result, failure) -> note.accept("timeout"));
+                .whenComplete((_, _) -> note.accept("timeout"));
         try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
             executor.execute(() -> {
                 pause(5);
@@ -252,15 +252,15 @@ public final class Threads {
 
     public static Object failedAssertionsAreNotLost(Sandbox sandbox) {
         var messages = new ArrayList<String>();
-        sandbox.jvm().onUncaughtException((thread, error) -> messages.add(error.getMessage()));
+        sandbox.jvm().onUncaughtException((_, error) -> messages.add(error.getMessage()));
         Thread.ofPlatform()
-                .uncaughtExceptionHandler((thread, error) -> {})
+                .uncaughtExceptionHandler((_, _) -> {})
                 .start(() -> {
                     assert messages.contains("none") : "assert";
                 });
         pause(1);
         Thread.ofPlatform()
-                .uncaughtExceptionHandler((thread, error) -> Assertions.fail("handler"))
+                .uncaughtExceptionHandler((_, _) -> Assertions.fail("handler"))
                 .start(() -> fail());
         Assertions.assertTimeout(Duration.ofSeconds(3), () -> pause(2));
         start(() -> Assertions.assertTimeout(Duration.ofSeconds(1), () -> pause(2), "slow"));

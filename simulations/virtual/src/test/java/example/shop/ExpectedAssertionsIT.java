@@ -66,7 +66,7 @@ class ExpectedAssertionsIT {
         boolean hasTimedOut = false;
         try {
             await().atMost(Duration.ofSeconds(1)).untilAsserted(this::checkIsLater);
-        } catch (ConditionTimeoutException e) {
+        } catch (ConditionTimeoutException _) {
             hasTimedOut = true;
         }
         assertThat(hasTimedOut).isTrue();
@@ -86,7 +86,7 @@ class ExpectedAssertionsIT {
             try {
                 checkIsLater();
                 return;
-            } catch (Throwable e) {
+            } catch (Throwable _) {
                 Thread.sleep(500);
             }
         }
@@ -99,7 +99,7 @@ class ExpectedAssertionsIT {
                     try {
                         checkIsLater();
                         return "later";
-                    } catch (AssertionError e) {
+                    } catch (AssertionError _) {
                         return "too early";
                     }
                 });

@@ -55,8 +55,7 @@ public class LostAssertions {
 
     @Test
     void in_a_callback_of_a_failed_future() {
-        CompletableFuture.failedFuture(new IllegalStateException())
-                .whenComplete((result, failure) -> check());
+        CompletableFuture.failedFuture(new IllegalStateException()).whenComplete((_, _) -> check());
     }
 
     @Test
@@ -101,7 +100,7 @@ public class LostAssertions {
 
     @Test
     void in_the_listener_of_a_promise() {
-        new DefaultEventExecutor().newPromise().addListener(done -> check()).setSuccess("");
+        new DefaultEventExecutor().newPromise().addListener(_ -> check()).setSuccess("");
     }
 
     @Test
@@ -111,7 +110,7 @@ public class LostAssertions {
 
     @Test
     void in_a_subscriber() {
-        Mono.just(1).subscribe(value -> check(), error -> {});
+        Mono.just(1).subscribe(_ -> check(), _ -> {});
     }
 
     @Test
@@ -120,7 +119,7 @@ public class LostAssertions {
                 () -> {
                     try {
                         check();
-                    } catch (Throwable e) {
+                    } catch (Throwable _) {
                         // A worker would log it, and take its next job.
                     }
                 };
@@ -131,7 +130,7 @@ public class LostAssertions {
     void taken_for_an_error_of_redis() throws InterruptedException {
         try {
             CompletableFuture.runAsync(LostAssertions::check).get();
-        } catch (ExecutionException e) {
+        } catch (ExecutionException _) {
             // Commands may fail during a fault.
         }
     }

@@ -106,7 +106,7 @@ final class RetryingShop implements AutoCloseable {
             try {
                 query.run();
                 return true;
-            } catch (RedisException failed) {
+            } catch (RedisException _) {
                 // The next attempt follows at once.
             }
         }

@@ -105,7 +105,7 @@ class SimulatedLibrariesIT {
                 query.run();
                 successes.incrementAndGet();
                 return;
-            } catch (RedisException | JedisException failed) {
+            } catch (RedisException | JedisException _) {
                 // The next attempt follows at once.
             }
         }

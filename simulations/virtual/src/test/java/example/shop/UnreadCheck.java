@@ -15,7 +15,7 @@ public class UnreadCheck implements Demonstration {
                 () -> {
                     throw new AssertionError("the stock is negative");
                 };
-        var unused = CompletableFuture.runAsync(check);
+        var _ = CompletableFuture.runAsync(check);
     }
 
     @Override

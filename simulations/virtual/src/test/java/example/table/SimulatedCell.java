@@ -35,7 +35,7 @@ public final class SimulatedCell {
                         new Client(driver, Settings.DEFAULTS),
                         Situations.select(List.of(situation)).getFirst());
         var results = new ArrayList<CellResult>();
-        new TableRun(SituationGroup.inProcess(hosting, 0), false, LIMITS, text -> {}, results::add)
+        new TableRun(SituationGroup.inProcess(hosting, 0), false, LIMITS, _ -> {}, results::add)
                 .run(List.of(cell));
         var judgement = results.getFirst().judgement();
         return List.of(judgement.verdict().name(), judgement.label(), judgement.reason());

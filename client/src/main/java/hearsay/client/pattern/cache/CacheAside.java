@@ -57,7 +57,7 @@ public final class CacheAside {
         try {
             var cached = client.call("GET", key(id)).orThrow();
             if (cached != Reply.Nil.NIL) return cached.text();
-        } catch (RequestFailed e) {
+        } catch (RequestFailed _) {
             return loader.get();
         }
         long loadStartNanos = world.nanoTime();
@@ -77,7 +77,7 @@ public final class CacheAside {
     private void put(String key, String value, long remainingMillis) {
         try {
             client.call("SET", key, value, "PX", "" + remainingMillis).orThrow();
-        } catch (RequestFailed e) {
+        } catch (RequestFailed _) {
             // The next reader will load the value again.
         }
     }

@@ -112,7 +112,7 @@ public final class LocalCache implements AutoCloseable {
         try {
             invalidations.follow(key);
             return true;
-        } catch (RequestFailed e) {
+        } catch (RequestFailed _) {
             return false;
         }
     }

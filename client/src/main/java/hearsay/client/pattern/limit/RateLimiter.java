@@ -67,7 +67,7 @@ public abstract sealed class RateLimiter
             if (reply instanceof Reply.Failure failure
                     && WRITE_ERROR_CODES.contains(failure.code())) return ifDown.waiting();
             return Duration.ofMillis(Long.parseLong(reply.orThrow().text()));
-        } catch (RequestFailed e) {
+        } catch (RequestFailed _) {
             retryAtNanos = world.nanoTime() + FAILURE_BACKOFF.toNanos();
             return ifDown.waiting();
         }

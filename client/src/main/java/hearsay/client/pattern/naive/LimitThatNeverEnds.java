@@ -25,7 +25,7 @@ public final class LimitThatNeverEnds {
     public boolean mayPass(String user) {
         var key = name + ":" + user;
         long count = Long.parseLong(client.call("INCR", key).orThrow().text());
-        var unused = client.call("PEXPIRE", key, "" + window.toMillis()).orThrow();
+        var _ = client.call("PEXPIRE", key, "" + window.toMillis()).orThrow();
         return count <= requests;
     }
 }

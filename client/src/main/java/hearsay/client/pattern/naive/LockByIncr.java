@@ -24,11 +24,11 @@ public final class LockByIncr {
     public boolean tryAcquire() {
         if (!client.call("INCR", key).orThrow().equals(new Reply.Int(1))) return false;
         // A crash here leaves the lock without a TTL.
-        var unused = client.call("PEXPIRE", key, "" + leaseTime.toMillis()).orThrow();
+        var _ = client.call("PEXPIRE", key, "" + leaseTime.toMillis()).orThrow();
         return true;
     }
 
     public void release() {
-        var unused = client.call("DEL", key).orThrow();
+        var _ = client.call("DEL", key).orThrow();
     }
 }

@@ -26,6 +26,6 @@ public final class LockWithoutOwner {
     }
 
     public void release() {
-        var unused = client.call("DEL", key).orThrow();
+        var _ = client.call("DEL", key).orThrow();
     }
 }

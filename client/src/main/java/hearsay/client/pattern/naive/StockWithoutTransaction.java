@@ -17,13 +17,13 @@ public final class StockWithoutTransaction {
     }
 
     public void add(int quantity) {
-        var unused = client.call("INCRBY", key, "" + quantity).orThrow();
+        var _ = client.call("INCRBY", key, "" + quantity).orThrow();
     }
 
     public boolean take(int quantity) {
         if (Long.parseLong(client.call("GET", key).orThrow().text()) < quantity) return false;
         // Race: another buyer can take the items between the check and the decrement.
-        var unused = client.call("DECRBY", key, "" + quantity).orThrow();
+        var _ = client.call("DECRBY", key, "" + quantity).orThrow();
         return true;
     }
 }

@@ -54,7 +54,7 @@ public final class StockByScript {
     /// Adds items to the stock.
     public void add(int quantity) {
         Require.positive("quantity", quantity);
-        var unused = client.call("HINCRBY", key, "left", "" + quantity).orThrow();
+        var _ = client.call("HINCRBY", key, "left", "" + quantity).orThrow();
     }
 
     /// @param order the order number; repeating an order takes its items only once

@@ -78,7 +78,7 @@ public final class StockByWatch {
             return session.call("EXEC") instanceof Reply.Array
                     ? AttemptResult.TAKEN
                     : AttemptResult.RETRY;
-        } catch (RequestFailed e) {
+        } catch (RequestFailed _) {
             return AttemptResult.RETRY;
         }
     }

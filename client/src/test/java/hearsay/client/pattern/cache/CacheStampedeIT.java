@@ -115,8 +115,8 @@ class CacheStampedeIT {
 
     @Test
     void replica_reads_use_master_after_write() {
-        try (var master = new FakeServer(request -> FakeServer.resp("+master"));
-                var replica = new FakeServer(request -> FakeServer.resp("+replica"))) {
+        try (var master = new FakeServer(_ -> FakeServer.resp("+master"));
+                var replica = new FakeServer(_ -> FakeServer.resp("+replica"))) {
             var slots =
                     FakeServer.slotsReply(
                             FakeServer.slotRange(0, 16383, master.endpoint(), replica.endpoint()));

@@ -77,7 +77,7 @@ class RateLimiterIT {
 
     @Test
     void fails_open_or_closed_with_backoff_while_redis_is_down() {
-        try (var failingServer = new FakeServer(request -> FakeServer.CLOSE);
+        try (var failingServer = new FakeServer(_ -> FakeServer.CLOSE);
                 var failingClient = StandaloneClient.of(failingServer.endpoint())) {
             var clock = new ManualClock();
             var failOpen = IfDown.LET_PASS.after(Duration.ofSeconds(20));

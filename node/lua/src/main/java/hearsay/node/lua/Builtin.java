@@ -30,8 +30,8 @@ public final class Builtin extends LuaFunction {
         @Nullable Object[] answers(LuaArguments args, @Nullable Object error);
     }
 
-    private static final Body NO_OP = args -> 0;
-    private static final Catch PASS_THROUGH = (args, error) -> new Object[] {error};
+    private static final Body NO_OP = _ -> 0;
+    private static final Catch PASS_THROUGH = (_, error) -> new Object[] {error};
 
     final Body body;
     final Control control;

@@ -278,7 +278,7 @@ final class Calls {
             Coroutine co, @Nullable Object handler, @Nullable Object value) {
         try {
             return co.callErrorHandler(handler, value);
-        } catch (LuaError nested) {
+        } catch (LuaError _) {
             return LuaString.of("error in error handling");
         }
     }

@@ -35,7 +35,7 @@ final class Interpreter {
                     lua.interpreterDepth = savedInterpreterDepth + 1;
                     lua.translatedDepth = nesting;
                     co = Calls.unwindToProtectedCall(lua.running, start, baseDepth, error);
-                } catch (StackOverflowError overflow) {
+                } catch (StackOverflowError _) {
                     lua.interpreterDepth = savedInterpreterDepth + 1;
                     lua.translatedDepth = nesting;
                     var error = lua.running.runtimeError("stack overflow");

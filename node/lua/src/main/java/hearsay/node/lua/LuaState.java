@@ -25,7 +25,7 @@ public abstract class LuaState {
     /// Number of backward jumps and calls between two calls of the hook: about 100 µs.
     private static final int STEPS_PER_CHECK = 10_000;
 
-    private static final Watch NO_WATCH = (steps, canPause) -> false;
+    private static final Watch NO_WATCH = (_, _) -> false;
 
     private final Memory memory;
     private final Identities addressAllocator = new Identities();
@@ -77,7 +77,7 @@ public abstract class LuaState {
     public final @Nullable LuaTable metatableOf(@Nullable Object value) {
         return switch (value) {
             case LuaTable table -> table.metatable();
-            case LuaString string -> stringMetatable;
+            case LuaString _ -> stringMetatable;
             case Userdata data -> data.metatable();
             case null, default -> null;
         };

@@ -24,7 +24,7 @@ public final class Memory {
     private final long limit;
     private final LongConsumer onAllocate;
     private LongSupplier measurer = () -> 0;
-    private LongPredicate capacityCheck = bytes -> true;
+    private LongPredicate capacityCheck = _ -> true;
     private long allocatedBytes;
     private long lastMeasuredBytes;
     private long nextMeasureAt = FIRST_MEASURE_BYTES;

@@ -21,9 +21,9 @@ public final class Types {
     public static String nameOf(@Nullable Object value) {
         return switch (value) {
             case null -> "nil";
-            case Boolean bool -> "boolean";
-            case Double number -> "number";
-            case LuaString string -> "string";
+            case Boolean _ -> "boolean";
+            case Double _ -> "number";
+            case LuaString _ -> "string";
             case LuaObject object -> object.typeName();
             default -> throw new IllegalArgumentException("not a Lua value: " + value.getClass());
         };

@@ -30,7 +30,7 @@ class LuaTest {
 
     private String run(String program) {
         var chunk = lua.load(program.getBytes(UTF_8), LuaString.of("@program"));
-        assertThat(lua.begin(chunk, (steps, canPause) -> false)).isTrue();
+        assertThat(lua.begin(chunk, (_, _) -> false)).isTrue();
         return String.valueOf(Types.toLuaString(lua.result()));
     }
 
@@ -110,7 +110,7 @@ class LuaTest {
                 lua.load(
                         "local n = 0 for i = 1, 1e6 do n = n + i end return n".getBytes(UTF_8),
                         LuaString.of("@program"));
-        assertThat(lua.begin(chunk, (steps, canPause) -> canPause)).isFalse();
+        assertThat(lua.begin(chunk, (_, canPause) -> canPause)).isFalse();
         int sliceCount = 1;
         while (!lua.proceed()) sliceCount++;
         assertThat(sliceCount).isEqualTo(99);

@@ -246,7 +246,7 @@ class TranslationTest {
                         () ->
                                 lua.begin(
                                         chunk,
-                                        (steps, canPause) -> {
+                                        (_, _) -> {
                                             throw new LuaError(LuaString.of("ended"), null);
                                         }));
         return failure.place();
@@ -256,9 +256,9 @@ class TranslationTest {
     void translates_function_at_call_threshold() {
         var lua = new Lua(16 << 20, LOW_THRESHOLD);
         var chunk = lua.load("return 1".getBytes(UTF_8), LuaString.of("@program"));
-        for (int i = 1; i < LOW_THRESHOLD; i++) lua.begin(chunk, (steps, canPause) -> false);
+        for (int i = 1; i < LOW_THRESHOLD; i++) lua.begin(chunk, (_, _) -> false);
         assertThat(chunk.routine.body).isNull();
-        lua.begin(chunk, (steps, canPause) -> false);
+        lua.begin(chunk, (_, _) -> false);
         assertThat(chunk.routine.body).isNotNull();
         assertThat(lua.result()).isEqualTo(1.0);
     }
@@ -270,7 +270,7 @@ class TranslationTest {
                 lua.load(
                         "local n = 0 for i = 1, 1e5 do n = n + 1 end return n".getBytes(UTF_8),
                         LuaString.of("@program"));
-        lua.begin(chunk, (steps, canPause) -> false);
+        lua.begin(chunk, (_, _) -> false);
         assertThat(chunk.routine.body).isNull();
         assertThat(chunk.routine.translationAt(5)).isNotNull();
         assertThat(lua.result()).isEqualTo(1e5);
@@ -280,16 +280,16 @@ class TranslationTest {
     void evicts_oldest_translation_and_retranslates_it() {
         var lua = new Lua(16 << 20, TRANSLATE_IMMEDIATELY);
         var first = lua.load("return 1".getBytes(UTF_8), LuaString.of("@first"));
-        lua.begin(first, (steps, canPause) -> false);
+        lua.begin(first, (_, _) -> false);
         for (int i = 1; i < Translations.MAX_TRANSLATIONS; i++) {
             var filler = lua.load(("return " + i).getBytes(UTF_8), LuaString.of("@other"));
-            lua.begin(filler, (steps, canPause) -> false);
+            lua.begin(filler, (_, _) -> false);
         }
         assertThat(first.routine.body).isNotNull();
         var last = lua.load("return 2".getBytes(UTF_8), LuaString.of("@last"));
-        lua.begin(last, (steps, canPause) -> false);
+        lua.begin(last, (_, _) -> false);
         assertThat(first.routine.body).isNull();
-        lua.begin(first, (steps, canPause) -> false);
+        lua.begin(first, (_, _) -> false);
         assertThat(first.routine.body).isNotNull();
         assertThat(lua.result()).isEqualTo(1.0);
     }
@@ -299,7 +299,7 @@ class TranslationTest {
         var lua = new Lua(16 << 20, TRANSLATE_IMMEDIATELY);
         String program = "local n = 0 " + "n = n + 1 ".repeat(2_000) + "return n";
         var chunk = lua.load(program.getBytes(UTF_8), LuaString.of("@program"));
-        lua.begin(chunk, (steps, canPause) -> false);
+        lua.begin(chunk, (_, _) -> false);
         assertThat(chunk.routine.body).isNull();
         assertThat(lua.result()).isEqualTo(2_000.0);
     }

@@ -83,7 +83,7 @@ final class SetOperations {
         }
         long maxCount = limit == 0 ? Long.MAX_VALUE : limit;
         var cardinality = new long[1];
-        intersect(readSets(call, 2, end), (bytes, offset, length) -> ++cardinality[0] < maxCount);
+        intersect(readSets(call, 2, end), (_, _, _) -> ++cardinality[0] < maxCount);
         call.reply().integer(cardinality[0]);
     }
 

@@ -296,7 +296,7 @@ final class SortedSetOperation {
     /// Executes ZINTERCARD, stopping at the limit.
     private void replyCardinality() {
         var cardinality = new long[1];
-        sources[0].forEach((member, score) -> {
+        sources[0].forEach((member, _) -> {
             for (int i = 1; i < sources.length; i++) {
                 if (!sources[i].contains(member)) return true;
             }

@@ -165,7 +165,7 @@ public final class ClusterScanCommand {
     private static long parsePosition(String digits) {
         try {
             return Long.parseUnsignedLong(digits);
-        } catch (NumberFormatException tooLarge) {
+        } catch (NumberFormatException _) {
             throw invalidCursor();
         }
     }

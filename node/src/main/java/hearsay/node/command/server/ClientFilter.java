@@ -101,7 +101,7 @@ final class ClientFilter {
 
     private int readIds(String name, int index) {
         boolean acceptsMultiple = call.version().has(Difference.CLIENT_FILTER_MULTIPLE_IDS);
-        var wanted = ids.computeIfAbsent(name, key -> new TreeSet<>());
+        var wanted = ids.computeIfAbsent(name, _ -> new TreeSet<>());
         if (!acceptsMultiple) wanted.clear();
         int next = index;
         while (next < call.argCount() && (next == index || acceptsMultiple)) {

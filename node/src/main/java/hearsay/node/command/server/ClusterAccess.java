@@ -50,7 +50,7 @@ final class ClusterAccess {
         try {
             call.integer(index);
             return true;
-        } catch (CommandError notAnInteger) {
+        } catch (CommandError _) {
             return false;
         }
     }

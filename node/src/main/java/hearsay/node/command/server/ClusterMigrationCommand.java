@@ -96,7 +96,7 @@ final class ClusterMigrationCommand {
         boolean isAll = call.is(3, "ALL");
         if (!isAll && !call.is(3, "ID")) throw unknownArgument();
         if (call.argCount() != (isAll ? 4 : 5)) throw wrongArity();
-        return isAll ? id -> true : call.text(4)::equals;
+        return isAll ? _ -> true : call.text(4)::equals;
     }
 
     private static void status(Call call, ImportTasks tasks) {

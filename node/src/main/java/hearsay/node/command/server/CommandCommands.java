@@ -109,12 +109,12 @@ public final class CommandCommands {
     }
 
     private static Predicate<Command> parseFilter(Call call) {
-        if (call.argCount() == 2) return command -> true;
+        if (call.argCount() == 2) return _ -> true;
         if (call.argCount() != 5 || !call.is(2, "FILTERBY")) throw CommandError.syntax();
         var argument = call.bytes(4);
         return switch (call.text(3).toUpperCase(Locale.ROOT)) {
             // No modules are loaded, so no command belongs to one.
-            case "MODULE" -> command -> false;
+            case "MODULE" -> _ -> false;
             case "ACLCAT" -> {
                 var category = call.text(4).toLowerCase(Locale.ROOT);
                 yield command -> command.categories().contains(category);

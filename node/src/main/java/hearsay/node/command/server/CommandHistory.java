@@ -27,7 +27,7 @@ public final class CommandHistory {
             CommandDocs.readTsv(
                     "command-history.tsv",
                     fields ->
-                            ALL.computeIfAbsent(fields[0], name -> new ArrayList<>())
+                            ALL.computeIfAbsent(fields[0], _ -> new ArrayList<>())
                                     .add(new Change(fields[1], fields[2])));
         }
     }
@@ -43,8 +43,7 @@ public final class CommandHistory {
                 .forEach((keyword, since) -> {
                     if (!since.isSupportedBy(version)) return;
                     keywordsByVersion
-                            .computeIfAbsent(
-                                    since.introducedIn(version), versionNumber -> new ArrayList<>())
+                            .computeIfAbsent(since.introducedIn(version), _ -> new ArrayList<>())
                             .add(keyword);
                 });
         keywordsByVersion.forEach((versionNumber, keywords) ->

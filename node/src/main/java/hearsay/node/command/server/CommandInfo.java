@@ -110,7 +110,7 @@ final class CommandInfo {
                 reply.bulk(keyword);
                 writePair(reply, "startfrom", startFrom);
             }
-            case KeySpec.Begin.Unknown unknown -> writeSpecHeader(reply, "unknown", 0);
+            case KeySpec.Begin.Unknown _ -> writeSpecHeader(reply, "unknown", 0);
         }
     }
 
@@ -128,8 +128,8 @@ final class CommandInfo {
                 writePair(reply, "firstkey", firstKey);
                 writePair(reply, "keystep", step);
             }
-            case KeySpec.Find.Unknown unknown -> writeSpecHeader(reply, "unknown", 0);
-            case KeySpec.Find.SortStore store -> writeSpecHeader(reply, "unknown", 0);
+            case KeySpec.Find.Unknown _ -> writeSpecHeader(reply, "unknown", 0);
+            case KeySpec.Find.SortStore _ -> writeSpecHeader(reply, "unknown", 0);
         }
     }
 

@@ -52,7 +52,7 @@ public final class ScriptCommands {
         try {
             var shebang = Shebang.of(request.bytes(1));
             return shebang.isPresent() ? ScriptRequests.toCommandFlags(shebang.flags()) : null;
-        } catch (ScriptException ignored) {
+        } catch (ScriptException _) {
             // The error is reported when the script is run.
             return null;
         }

@@ -121,7 +121,7 @@ final class TrimOptions {
                                     strategy,
                                     id -> {
                                         lastVisitedId = id;
-                                        var unused = stream.removeFromPendingLists(id);
+                                        var _ = stream.removeFromPendingLists(id);
                                         return true;
                                     });
             case ACKED ->

@@ -68,13 +68,13 @@ public final class BitCommands {
         boolean hasUnit = call.argCount() == from + 3;
         for (int i = from; i < Math.min(from + 2, call.argCount()); i++) {
             if (i > from && hasUnit && unitFirst) checkUnit(call, from + 2);
-            var unused = call.integer(i);
+            var _ = call.integer(i);
         }
         if (hasUnit) checkUnit(call, from + 2);
     }
 
     private static void checkUnit(Call call, int argIndex) {
-        var unused = isBitUnit(call, argIndex);
+        var _ = isBitUnit(call, argIndex);
     }
 
     private static void bitCount(Call call) {

@@ -281,7 +281,7 @@ class SortCommandTest {
     @Test
     void rejects_by_and_get_patterns_in_cluster_mode() {
         var node = new TestNode("--cluster-enabled", "yes");
-        node.dispatcher().setRouting((session, command, request) -> null);
+        node.dispatcher().setRouting((_, _, _) -> null);
         new TranscriptRunner(node)
                 .run(
                         """
@@ -301,7 +301,7 @@ class SortCommandTest {
     void newer_versions_allow_same_slot_patterns_in_cluster_mode() {
         for (var version : java.util.List.of("redis-7.4", "valkey-9.0")) {
             var node = new TestNode("--cluster-enabled", "yes", "--hearsay-version", version);
-            node.dispatcher().setRouting((session, command, request) -> null);
+            node.dispatcher().setRouting((_, _, _) -> null);
             new TranscriptRunner(node)
                     .run(
                             """

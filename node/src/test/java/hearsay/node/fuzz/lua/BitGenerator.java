@@ -27,7 +27,7 @@ public final class BitGenerator extends ScriptGenerator {
     @Override
     String program(Vocabulary vocabulary) {
         return IntStream.range(0, 8)
-                .mapToObj(i ->
+                .mapToObj(_ ->
                         "show(pcall(bit.%s%s))"
                                 .formatted(vocabulary.pick(FUNCTIONS), randomArguments(vocabulary)))
                 .collect(Collectors.joining(",\n", "return table.concat({", "}, '|')"));
@@ -35,7 +35,7 @@ public final class BitGenerator extends ScriptGenerator {
 
     private static String randomArguments(Vocabulary vocabulary) {
         return IntStream.range(0, vocabulary.random().nextInt(4))
-                .mapToObj(i -> ", " + vocabulary.pick(VALUES))
+                .mapToObj(_ -> ", " + vocabulary.pick(VALUES))
                 .collect(Collectors.joining());
     }
 }

@@ -154,7 +154,7 @@ public final class JsonGenerator extends ScriptGenerator {
     private static String value(Vocabulary vocabulary, int depth) {
         if (depth > 3 || vocabulary.oneIn(2)) return vocabulary.pick(VALUES);
         return IntStream.range(0, vocabulary.random().nextInt(5))
-                .mapToObj(i ->
+                .mapToObj(_ ->
                         vocabulary
                                 .pick(
                                         List.of(
@@ -176,10 +176,10 @@ public final class JsonGenerator extends ScriptGenerator {
         var items = IntStream.range(0, vocabulary.random().nextInt(4));
         return switch (vocabulary.random().nextInt(5)) {
             case 0, 1 ->
-                    items.mapToObj(i -> randomJson(vocabulary, depth + 1))
+                    items.mapToObj(_ -> randomJson(vocabulary, depth + 1))
                             .collect(Collectors.joining(",", "[", "]"));
             case 2, 3 ->
-                    items.mapToObj(i ->
+                    items.mapToObj(_ ->
                                     "\""
                                             + vocabulary.pick(List.of("a", "b", "1", ""))
                                             + "\": "

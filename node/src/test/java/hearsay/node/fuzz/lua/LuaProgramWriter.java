@@ -187,7 +187,7 @@ final class LuaProgramWriter {
 
     private String statementList(int count, int depth) {
         return IntStream.range(0, count)
-                .mapToObj(i -> statement(depth))
+                .mapToObj(_ -> statement(depth))
                 .collect(Collectors.joining("\n"));
     }
 
@@ -361,7 +361,7 @@ final class LuaProgramWriter {
 
     private String arguments(int maxCount) {
         return IntStream.range(0, nextInt(maxCount + 1))
-                .mapToObj(i -> expression(2))
+                .mapToObj(_ -> expression(2))
                 .collect(Collectors.joining(", "));
     }
 
@@ -393,7 +393,7 @@ final class LuaProgramWriter {
                                     vocabulary.pick(List.of("s", "'hello world'", "'a,b,c'")),
                                     vocabulary.pick(METHODS),
                                     IntStream.range(0, nextInt(4))
-                                            .mapToObj(i -> vocabulary.pick(METHOD_ARGUMENTS))
+                                            .mapToObj(_ -> vocabulary.pick(METHOD_ARGUMENTS))
                                             .collect(Collectors.joining(", ")));
             case 13, 14 -> "%s(%s)".formatted(vocabulary.pick(FUNCTIONS), arguments(3));
             case 15 -> "show(pcall(function() return %s end))".formatted(expression(childDepth));
@@ -408,7 +408,7 @@ final class LuaProgramWriter {
 
     private String tableConstructor(int depth) {
         return IntStream.range(0, nextInt(5))
-                .mapToObj(i ->
+                .mapToObj(_ ->
                         vocabulary
                                 .pick(List.of("%s", "x = %s", "[K(%s)] = 1", "y = %s", "[2] = %s"))
                                 .formatted(expression(depth)))

@@ -95,14 +95,14 @@ public final class MessagePackGenerator extends ScriptGenerator {
 
     private static String randomValues(Vocabulary vocabulary) {
         return IntStream.range(0, vocabulary.random().nextInt(4))
-                .mapToObj(i -> value(vocabulary, 0))
+                .mapToObj(_ -> value(vocabulary, 0))
                 .collect(Collectors.joining(", "));
     }
 
     private static String value(Vocabulary vocabulary, int depth) {
         if (depth > 3 || vocabulary.oneIn(2)) return vocabulary.pick(VALUES);
         return IntStream.range(0, vocabulary.random().nextInt(5))
-                .mapToObj(i ->
+                .mapToObj(_ ->
                         vocabulary
                                 .pick(List.of("%s", "%s", "x = %s", "[5] = %s", "[1.5] = %s"))
                                 .formatted(value(vocabulary, depth + 1)))

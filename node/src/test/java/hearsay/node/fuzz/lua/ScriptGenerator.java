@@ -45,7 +45,7 @@ abstract class ScriptGenerator implements Generator {
 
     /// Compares replies ignoring memory addresses.
     private static final ReplyComparison WITHOUT_ADDRESSES =
-            (args, actual, expected) -> withoutAddresses(actual).equals(withoutAddresses(expected));
+            (_, actual, expected) -> withoutAddresses(actual).equals(withoutAddresses(expected));
 
     /// Returns the body of a Lua function that may call `show` and returns a string.
     abstract String program(Vocabulary vocabulary);

@@ -101,13 +101,13 @@ public final class StructGenerator extends ScriptGenerator {
 
     private static String randomFormat(Vocabulary vocabulary) {
         return IntStream.range(0, 1 + vocabulary.random().nextInt(5))
-                .mapToObj(i -> vocabulary.pick(FORMAT_CODES))
+                .mapToObj(_ -> vocabulary.pick(FORMAT_CODES))
                 .collect(Collectors.joining());
     }
 
     private static String randomValues(Vocabulary vocabulary) {
         return IntStream.range(0, 1 + vocabulary.random().nextInt(5))
-                .mapToObj(i -> vocabulary.pick(VALUES))
+                .mapToObj(_ -> vocabulary.pick(VALUES))
                 .collect(Collectors.joining(", "));
     }
 

@@ -63,10 +63,7 @@ final class ActorProcess implements NodeActor.Owner, SentinelListener {
         mailbox = new NodeMailbox(port(), this::computeView);
         links = network.new Endpoint(port(), mailbox);
         log = new PublishingLog(port(), names, mailbox::publish);
-        stopped =
-                mailbox.stopped()
-                        .whenComplete((done, failure) -> disconnect())
-                        .toCompletableFuture();
+        stopped = mailbox.stopped().whenComplete((_, _) -> disconnect()).toCompletableFuture();
     }
 
     void spawn(ActorTestKit testKit, String name) {
@@ -155,7 +152,7 @@ final class ActorProcess implements NodeActor.Owner, SentinelListener {
     /// Stops the actor after the messages that are in its mailbox, and waits for that.
     void stop() {
         mailbox.execute(mailbox::stop);
-        join(stopped.handle((done, startFailure) -> true));
+        join(stopped.handle((_, _) -> true));
     }
 
     private <T> Optional<T> inTurn(Supplier<T> query) {
@@ -172,7 +169,7 @@ final class ActorProcess implements NodeActor.Owner, SentinelListener {
             throw new IllegalStateException("interrupted while waiting for node " + port(), e);
         } catch (ExecutionException e) {
             throw new IllegalStateException("node " + port() + " failed: " + e.getCause(), e);
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
             throw failure("did not answer within " + TIMEOUT.toSeconds() + " s");
         }
     }

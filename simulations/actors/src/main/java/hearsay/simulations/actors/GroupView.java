@@ -23,12 +23,12 @@ record GroupView(SortedMap<Integer, NodeView> byPort, List<Integer> sentinels) {
     }
 
     private List<Integer> claimants(int slot) {
-        return select((port, view) -> slotsOf(port).contains(slot));
+        return select((port, _) -> slotsOf(port).contains(slot));
     }
 
     /// Returns the nodes that believe that their master serves a slot.
     List<Integer> replicas(int slot) {
-        return select((port, view) -> replicates(view, slot));
+        return select((_, view) -> replicates(view, slot));
     }
 
     /// Returns the slots that a node claims.
@@ -46,7 +46,7 @@ record GroupView(SortedMap<Integer, NodeView> byPort, List<Integer> sentinels) {
         var accepted =
                 claimants(slot).stream()
                         .filter(master ->
-                                select((port, view) -> !accepts(view, master, slot)).isEmpty())
+                                select((_, view) -> !accepts(view, master, slot)).isEmpty())
                         .toList();
         // Without a running Sentinel, nobody objects to any claimant.
         return accepted.size() == 1 ? Optional.of(accepted.getFirst()) : Optional.empty();
@@ -57,8 +57,7 @@ record GroupView(SortedMap<Integer, NodeView> byPort, List<Integer> sentinels) {
         for (int claimant : claimants(slot))
             if (claimant != master)
                 return "%s has taken over, but %s disagree or report that the cluster is down"
-                        .formatted(
-                                claimant, select((port, view) -> !accepts(view, claimant, slot)));
+                        .formatted(claimant, select((_, view) -> !accepts(view, claimant, slot)));
         List<Integer> voters = voters();
         return new FailoverConditions(
                         master,
@@ -68,7 +67,7 @@ record GroupView(SortedMap<Integer, NodeView> byPort, List<Integer> sentinels) {
                                 .isEmpty(),
                         !replicas(slot).isEmpty(),
                         sentinels.isEmpty() ? Voters.MASTERS : Voters.SENTINELS,
-                        select((port, view) -> voters.contains(port)).size(),
+                        select((port, _) -> voters.contains(port)).size(),
                         voters.size())
                 .describeObstacle();
     }
@@ -91,14 +90,14 @@ record GroupView(SortedMap<Integer, NodeView> byPort, List<Integer> sentinels) {
             case NodeView.Member member ->
                     member.master().isPresent() && serves(member, member.master().getAsInt(), slot);
             case NodeView.Server server -> server.master().isPresent();
-            case NodeView.Sentinel sentinel -> false;
+            case NodeView.Sentinel _ -> false;
         };
     }
 
     private static boolean accepts(NodeView view, int master, int slot) {
         return switch (view) {
             case NodeView.Member member -> member.isOk() && serves(member, master, slot);
-            case NodeView.Server server -> true;
+            case NodeView.Server _ -> true;
             case NodeView.Sentinel sentinel -> sentinel.masters().containsValue(master);
         };
     }
@@ -106,7 +105,7 @@ record GroupView(SortedMap<Integer, NodeView> byPort, List<Integer> sentinels) {
     private static Set<Integer> suspectedBy(NodeView view) {
         return switch (view) {
             case NodeView.Member member -> member.suspected();
-            case NodeView.Server server -> Set.of();
+            case NodeView.Server _ -> Set.of();
             case NodeView.Sentinel sentinel -> sentinel.suspected();
         };
     }

@@ -75,7 +75,7 @@ final class ClaimExperiment {
             throw new CommandFailedException(
                     "This claim is measured in real time, with the redis-server on the PATH. Remove --server.");
         if (claim.trials().stream().noneMatch(this::definesMetrics)) {
-            var unused = claim.resolveMetrics(List.of()); // Fails fast, before any trial runs.
+            var _ = claim.resolveMetrics(List.of()); // Fails fast, before any trial runs.
         }
         // Trials with the same subject check different metrics of the same runs.
         Map<Trial.Subject, List<RunMetrics>> runs = new LinkedHashMap<>();

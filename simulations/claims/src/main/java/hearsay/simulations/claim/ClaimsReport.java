@@ -47,7 +47,7 @@ final class ClaimsReport {
         for (Claim claim : claims) {
             if (!linksByChapter.containsKey(claim.chapter())) report.addChapter(claim.chapter());
             linksByChapter
-                    .computeIfAbsent(claim.chapter(), key -> new StringBuilder())
+                    .computeIfAbsent(claim.chapter(), _ -> new StringBuilder())
                     .append(
                             "<li><a href=\"#%s\">%s</a></li>%n"
                                     .formatted(claim.id(), Page.escapeHtml(claim.question())));

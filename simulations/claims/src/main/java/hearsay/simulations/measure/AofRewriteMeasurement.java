@@ -16,7 +16,7 @@ final class AofRewriteMeasurement implements Measurement {
     @Override
     public void run(MeasuredNode node, Readings readings) {
         node.enableAof("everysec");
-        node.populate(INCREMENT_COUNT, i -> List.of("INCR", "visits"));
+        node.populate(INCREMENT_COUNT, _ -> List.of("INCR", "visits"));
         readings.add(
                 "kB before the rewrite", node.infoNumber("persistence", "aof_current_size") / KB);
         node.rewriteAof();

@@ -45,7 +45,7 @@ final class ClientLimitMeasurement implements Measurement {
     private static void blockOnList(RespConnection client) {
         try {
             client.call("BLPOP", "orders", "0");
-        } catch (IOException closed) {
+        } catch (IOException _) {
             // Expected: the client stays blocked until its connection is closed.
         }
     }
@@ -54,7 +54,7 @@ final class ClientLimitMeasurement implements Measurement {
         try (var client = node.connect()) {
             client.call("PING");
             throw new CommandFailedException("A client over maxclients was served.");
-        } catch (IOException expected) {
+        } catch (IOException _) {
             // Expected: the connection is rejected.
         }
     }

@@ -41,7 +41,7 @@ public final class MeasuredNode implements AutoCloseable {
                         kind, "save \"\"\nenable-debug-command local\n", jvmOptions);
         try {
             return new MeasuredNode(kind, node, node.awaitConnection());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             node.close();
             throw new CommandFailedException("Interrupted.");

@@ -59,7 +59,7 @@ final class OverwriteLoad implements AutoCloseable {
         closed = true;
         try {
             thread.join();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         pipeline.close();

@@ -50,7 +50,7 @@ public final class PingLatencyProbe implements AutoCloseable {
         long nowNanos = System.nanoTime();
         try {
             while (failure == null && lastSentNanos - nowNanos < 0) wait();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         return takeLongestMillis();
@@ -62,9 +62,9 @@ public final class PingLatencyProbe implements AutoCloseable {
         try {
             socket.close();
             thread.join();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The socket is unusable either way.
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

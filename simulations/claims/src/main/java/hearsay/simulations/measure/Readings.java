@@ -30,7 +30,7 @@ public final class Readings {
         } catch (IOException e) {
             throw new CommandFailedException(
                     "The connection to " + node.kind() + " was lost: " + e.getMessage());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new CommandFailedException("Interrupted.");
         }

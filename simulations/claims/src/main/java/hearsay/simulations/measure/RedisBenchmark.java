@@ -35,7 +35,7 @@ public record RedisBenchmark(
             throw new CommandFailedException(
                     "redis-benchmark is not on the PATH: install redis-tools. (%s)"
                             .formatted(e.getMessage()));
-        } catch (InterruptedException stopped) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new CommandFailedException("Interrupted.");
         }

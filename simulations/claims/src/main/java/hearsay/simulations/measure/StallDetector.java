@@ -41,7 +41,7 @@ final class StallDetector implements AutoCloseable {
         closed = true;
         try {
             thread.join();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

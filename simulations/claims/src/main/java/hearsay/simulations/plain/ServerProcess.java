@@ -70,7 +70,7 @@ public final class ServerProcess implements AutoCloseable {
     private String ask(Duration timeout, String... command) {
         try (ControlSocket socket = connect(timeout)) {
             return socket.call(command);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "";
         }
     }

@@ -47,7 +47,7 @@ class ClaimCatalogueIT {
                                 ClaimScale.SMALLEST,
                                 OptionalLong.empty(),
                                 List.of(),
-                                step -> {})
+                                _ -> {})
                         .run();
         assertThat(outcome.gaps()).isEmpty();
         assertThat(outcome.verdict())

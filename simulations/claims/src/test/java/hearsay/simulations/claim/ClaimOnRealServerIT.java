@@ -48,7 +48,7 @@ class ClaimOnRealServerIT {
                         ClaimScale.SMALLEST,
                         OptionalLong.empty(),
                         List.of(),
-                        step -> {})
+                        _ -> {})
                 .on(List.of(ServerOption.find("redis-server")))
                 .run();
     }

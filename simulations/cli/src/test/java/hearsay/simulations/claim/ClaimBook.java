@@ -48,7 +48,7 @@ class ClaimBook {
         for (Claim claim : ClaimCatalogue.all()) {
             System.out.println(claim.id() + "  " + claim.question());
             outcomes.add(
-                    new ClaimExperiment(claim, SCALE, OptionalLong.empty(), List.of(), step -> {})
+                    new ClaimExperiment(claim, SCALE, OptionalLong.empty(), List.of(), _ -> {})
                             .run());
         }
         add(

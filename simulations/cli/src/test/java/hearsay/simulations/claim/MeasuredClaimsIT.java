@@ -82,7 +82,7 @@ class MeasuredClaimsIT {
                                         ClaimScale.SMALLEST,
                                         OptionalLong.empty(),
                                         List.of(),
-                                        step -> {})
+                                        _ -> {})
                                 .run())
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining("has no such metric");
@@ -95,7 +95,7 @@ class MeasuredClaimsIT {
                         ClaimScale.SMALLEST,
                         OptionalLong.empty(),
                         List.of(),
-                        step -> {})
+                        _ -> {})
                 .run();
     }
 }

@@ -18,7 +18,7 @@ final class SimulatedBinaryFaultsIT extends SimulatedFaults {
 
     @BeforeAll
     void findServer() {
-        var unused = ExternalTools.require("cc");
+        var _ = ExternalTools.require("cc");
         servers = List.of(ServerOption.find(ExternalTools.requireServer("redis-7.2").toString()));
     }
 

@@ -32,7 +32,7 @@ abstract class SimulatedFaults extends FaultContract {
                         .formatted(
                                 ContractCluster.TOPOLOGY.timeout().toSeconds(),
                                 surroundings(keyword));
-        var unused =
+        var _ =
                 ScenarioRun.observe(
                         withServers(ScenarioFile.read(text, "contract", new TreeMap<>())),
                         1,

@@ -24,7 +24,7 @@ record CodeBlock(String language, String text, Optional<String> fileName) {
                                 block.group(2),
                                 block.group(3),
                                 Optional.ofNullable(block.group(1))
-                                        .filter(name -> !block.group(2).equals("sh"))))
+                                        .filter(_ -> !block.group(2).equals("sh"))))
                 .toList();
     }
 

@@ -157,7 +157,7 @@ class GuideCoverageTest {
                 count++;
                 try {
                     parser.parseArgs(arguments);
-                } catch (CommandLine.MissingParameterException e) {
+                } catch (CommandLine.MissingParameterException _) {
                     // A sentence may name a command or an option without its arguments.
                 } catch (CommandLine.ParameterException e) {
                     errors.add(

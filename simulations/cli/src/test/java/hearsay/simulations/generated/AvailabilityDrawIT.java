@@ -63,7 +63,7 @@ class AvailabilityDrawIT {
                     ScenarioFile.read(draft.toString(), "drawn.conf", new TreeMap<>(settings));
             return Optional.of(SeedResult.of(ScenarioRun.of(scenario, draft.seed())).toRow())
                     .filter(row -> row.reading(MetricId.AVAILABILITY).hasValue());
-        } catch (InvalidScenarioException refused) {
+        } catch (InvalidScenarioException _) {
             return Optional.empty();
         }
     }

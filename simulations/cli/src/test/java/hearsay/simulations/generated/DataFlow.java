@@ -96,7 +96,7 @@ final class DataFlow {
     private double beginningOf(Event saved) {
         if (says(saved, "Full resync")) return POSITIVE_INFINITY;
         boolean isBackground =
-                next(saved, event -> true)
+                next(saved, _ -> true)
                         .filter(event -> says(event, "Background saving terminated with success"))
                         .isPresent();
         return isBackground

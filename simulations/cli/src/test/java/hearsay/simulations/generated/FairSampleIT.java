@@ -65,7 +65,7 @@ class FairSampleIT {
                     // A rare race needs more seeds, whereas no seed has a phase that is not drawn.
                     if (worst(ask(draft, time, 0, SEEDS_FOR_RARE_RACE, cli), "outage ms") < least)
                         exceptions.add(row);
-                } catch (Cli.RefusedException invalid) {
+                } catch (Cli.RefusedException _) {
                     // The generator draws some invalid combinations.
                 }
             }

@@ -182,7 +182,7 @@ final class LossRecount {
 
     /// A register has lost a write if its final master later replied with an older value.
     private static Predicate<Call> wasRolledBack(Run run) {
-        if (run.draft().has("retry|resend|reader")) return write -> false;
+        if (run.draft().has("retry|resend|reader")) return _ -> false;
         var calls =
                 run.calls().stream()
                         .filter(call -> call.isOk() && call.key().startsWith("register"))
@@ -212,7 +212,7 @@ final class LossRecount {
 
     /// A key that could not be read may be on any node. A migration is a path that the logs lack.
     private static Predicate<Call> hasNoPath(Run run) {
-        if (run.draft().has("reshard|move-slots")) return write -> false;
+        if (run.draft().has("reshard|move-slots")) return _ -> false;
         var flow = new DataFlow(run);
         List<String> nodes =
                 run.log().stream()
@@ -235,11 +235,10 @@ final class LossRecount {
     private static Predicate<Call> wasCutOff(Run run) {
         List<Event> cuts = run.events("partition");
         List<Event> promotions = run.promotions();
-        if (cuts.size() != 1 || promotions.size() != 1 || run.hasExits()) return write -> false;
+        if (cuts.size() != 1 || promotions.size() != 1 || run.hasExits()) return _ -> false;
         double promoted = promotions.getFirst().time();
         Event cut = cuts.getFirst();
-        if (run.events("heal").stream().anyMatch(heal -> heal.time() < promoted))
-            return write -> false;
+        if (run.events("heal").stream().anyMatch(heal -> heal.time() < promoted)) return _ -> false;
         var demoted = run.events("becomes-replica").stream().map(Event::node).toList();
         return write ->
                 write.start() > cut.time()

@@ -28,7 +28,7 @@ class PlantedHarmsIT {
 
     @Test
     void each_metric_has_a_planted_harm_or_a_recount_and_agrees_with_it(@TempDir Path directory) {
-        var unused = ExternalTools.require("redis-server");
+        var _ = ExternalTools.require("redis-server");
         var cli = new Cli(directory);
         var unchecked = new TreeSet<>(Rung.ladder().stream().map(Rung::metric).toList());
         List<Failure> failures = new ArrayList<>();

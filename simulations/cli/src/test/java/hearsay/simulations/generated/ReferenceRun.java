@@ -150,7 +150,7 @@ final class ReferenceRun {
         for (Call probe : probes)
             if (probe.isOk() && kept.containsKey(probe.key()))
                 isLostByNode
-                        .computeIfAbsent(probe.node(), node -> new TreeMap<>())
+                        .computeIfAbsent(probe.node(), _ -> new TreeMap<>())
                         .put(probe.end(), !kept.get(probe.key()).contains(probe.argument()));
         long count = 0;
         for (Call write : own) {

@@ -66,7 +66,7 @@ class RemedyDrawIT {
                     .filter(each -> each.getString("purpose").equals("remedy"))
                     .filter(each -> each.optBoolean("matters"))
                     .toList();
-        } catch (Cli.RefusedException invalid) {
+        } catch (Cli.RefusedException _) {
             return List.of();
         }
     }

@@ -15,7 +15,7 @@ final class RequestRecount {
         // After an early end, the history does not show which requests were still due.
         if (requests.isEmpty() || run.draft().mayEndEarly()) return;
         Answer answer = run.answer();
-        findings.checkValue(answer, count("operations", run, call -> true));
+        findings.checkValue(answer, count("operations", run, _ -> true));
         findings.checkValue(answer, count("refused operations", run, Call::isRefused));
         findings.checkValue(
                 answer,

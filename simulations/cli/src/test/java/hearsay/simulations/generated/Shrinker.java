@@ -34,7 +34,7 @@ final class Shrinker {
             return Examination.of(smaller, List.of(failure.oracle()), cli).failures().stream()
                     .filter(found -> found.title().equals(failure.title()))
                     .findFirst();
-        } catch (Cli.RefusedException e) {
+        } catch (Cli.RefusedException _) {
             return Optional.empty();
         }
     }

@@ -73,7 +73,7 @@ class TimelineOracleIT {
                                 ScenarioFile.read(draft.toString(), "drawn.conf", new TreeMap<>()),
                                 seed));
                 done++;
-            } catch (InvalidScenarioException invalid) {
+            } catch (InvalidScenarioException _) {
                 // The generator draws some invalid combinations.
             }
         }
@@ -93,7 +93,7 @@ class TimelineOracleIT {
                         .filter(change -> !change.state().keyword().matches(ENDINGS))
                         .count();
         for (int rows : List.of(4, 10, 1000)) {
-            TimelineText text = TimelineText.of(timeline).shortened(rows, line -> 1);
+            TimelineText text = TimelineText.of(timeline).shortened(rows, _ -> 1);
             assertThat(text.format()).hasSizeLessThanOrEqualTo(rows);
             assertThat(
                             text.lines().stream().mapToLong(Line::changeCount).sum()
@@ -114,7 +114,7 @@ class TimelineOracleIT {
                                 .getJSONObject("timeline");
                 new Comparison(draft, timeline).run();
                 done++;
-            } catch (Cli.RefusedException invalid) {
+            } catch (Cli.RefusedException _) {
                 // Real servers refuse many of the drawn features.
             }
         }

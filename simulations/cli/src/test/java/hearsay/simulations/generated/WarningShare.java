@@ -23,7 +23,7 @@ final class WarningShare {
         scenarioCount++;
         if (!kinds.isEmpty()) warnedCount++;
         for (String kind : kinds)
-            seedsByKind.computeIfAbsent(kind, unused -> new TreeSet<>()).add(run.draft().seed());
+            seedsByKind.computeIfAbsent(kind, _ -> new TreeSet<>()).add(run.draft().seed());
     }
 
     double percent() {

@@ -99,7 +99,7 @@ class GreedyClientIT {
                 out.write(encodeLine("ECHO " + END_MARKER));
                 out.flush();
                 var in = new InputStreamReader(socket.getInputStream(), US_ASCII);
-                var unused = new BufferedReader(in).lines().anyMatch(END_MARKER::equals);
+                var _ = new BufferedReader(in).lines().anyMatch(END_MARKER::equals);
             } catch (IOException | UncheckedIOException disconnected) {
                 assertThat(String.valueOf(disconnected.getMessage()))
                         .as("a client gets a reply or is disconnected")
@@ -149,7 +149,7 @@ class GreedyClientIT {
                 return client.call("GET", "color");
             } catch (RespConnection.ErrorReplyException error) {
                 assertThat(error).hasMessageStartingWith("BUSY");
-                var unused = awaitFinished(sender);
+                var _ = awaitFinished(sender);
             }
         }
     }
@@ -159,7 +159,7 @@ class GreedyClientIT {
         try {
             sender.get(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
             return true;
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
             return false;
         }
     }

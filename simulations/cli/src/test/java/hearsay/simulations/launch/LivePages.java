@@ -55,7 +55,7 @@ final class LivePages {
     static void serve(LiveSite site) {
         try {
             site.run();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -194,7 +194,7 @@ class SecuredClusterIT {
     private static void serve(LiveSite site) {
         try {
             site.run();
-        } catch (InterruptedException end) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

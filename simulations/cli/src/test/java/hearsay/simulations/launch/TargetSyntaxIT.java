@@ -69,7 +69,7 @@ class TargetSyntaxIT {
                 Thread.startVirtualThread(() -> {
                     try {
                         site.run();
-                    } catch (InterruptedException e) {
+                    } catch (InterruptedException _) {
                         Thread.currentThread().interrupt();
                     }
                 });

@@ -109,7 +109,7 @@ class UpIT {
         for (int candidatePort = port - 2; candidatePort <= port + 2; candidatePort++) {
             try (var node = RespConnection.to("127.0.0.1", candidatePort, 5_000)) {
                 return String.valueOf(node.call(args));
-            } catch (ConnectException | RespConnection.ErrorReplyException e) {
+            } catch (ConnectException | RespConnection.ErrorReplyException _) {
                 continue;
             }
         }

@@ -63,7 +63,7 @@ class WatchPageIT {
         withPage(
                 FIRST_PORT + 20,
                 List.of("--jvms", "1"),
-                (browser, cluster) -> {
+                (browser, _) -> {
                     holdAndFinishMigration(browser, FIRST_PORT + 20);
                     checkLimitsOfConsole(browser);
                     browser.click(".clients summary");
@@ -320,7 +320,7 @@ return new Promise(done => new EventSource('/events' + location.search).addEvent
         withPage(
                 HEARSAY_PORT,
                 List.of("--jvms", "3", "--cluster-node-timeout", "4000"),
-                (browser, cluster) -> {
+                (browser, _) -> {
                     browser.awaitText("#answer .sentences", "Clients are served.");
                     selectAction(
                             browser,

@@ -225,7 +225,7 @@ full-pause        | hearsay-rules=full-pause
     @ParameterizedTest
     @ValueSource(strings = {SIM, "check protocol election/delay", "search --runs 1"})
     void real_servers_refuse_rules(String command) {
-        var unused = ExternalTools.require("cc");
+        var _ = ExternalTools.require("cc");
         run(
                 64,
                 command + " --set rules=my.Fast --server",

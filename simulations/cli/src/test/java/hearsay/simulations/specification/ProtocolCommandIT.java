@@ -38,7 +38,7 @@ class ProtocolCommandIT {
     }
 
     private static Path server(String name) {
-        var unused = ExternalTools.require("cc");
+        var _ = ExternalTools.require("cc");
         return ExternalTools.requireServer(name);
     }
 

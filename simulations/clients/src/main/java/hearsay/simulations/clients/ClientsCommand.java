@@ -225,7 +225,7 @@ public final class ClientsCommand implements Callable<Integer> {
         boolean isReport =
                 OwnedFiles.hasNearStart(out.resolve("index.html"), "in a failover</title>");
         Optional<String> conflict =
-                new OwnedFiles(out, name -> isReport)
+                new OwnedFiles(out, _ -> isReport)
                         .findConflict(List.of("index.html", "table.md", "results.json"));
         if (conflict.isPresent()) throw CommandFailedException.usage(conflict.get());
         OutputPath.findWriteProblem(out)

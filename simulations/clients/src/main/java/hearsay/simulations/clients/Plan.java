@@ -69,7 +69,7 @@ final class Plan implements AutoCloseable {
         var cell =
                 new Cell(
                         clients.computeIfAbsent(
-                                name + " " + settings, key -> new Client(driver, settings)),
+                                name + " " + settings, _ -> new Client(driver, settings)),
                         situation);
         cells.putIfAbsent(cell.id(), cell);
         return Optional.of(cell);

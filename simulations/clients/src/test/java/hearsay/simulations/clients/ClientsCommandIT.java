@@ -284,7 +284,7 @@ class ClientsCommandIT {
                     () -> {
                         try {
                             application.incr("order:" + orders.incrementAndGet(), "1");
-                        } catch (IOException e) {
+                        } catch (IOException _) {
                             // The servers stop at the end.
                         }
                         assertThat(exitCode).isDone();

@@ -76,10 +76,10 @@ public final class FileException extends IOException {
         Throwable cause = error.getCause();
         if (cause != null) return reasonOf(cause);
         return switch (error) {
-            case AccessDeniedException denied -> "Permission denied";
-            case NoSuchFileException missing -> "No such file or directory";
-            case FileAlreadyExistsException exists -> "File exists";
-            case DirectoryNotEmptyException occupied -> "Directory not empty";
+            case AccessDeniedException _ -> "Permission denied";
+            case NoSuchFileException _ -> "No such file or directory";
+            case FileAlreadyExistsException _ -> "File exists";
+            case DirectoryNotEmptyException _ -> "Directory not empty";
             case FileSystemException other when other.getReason() != null -> other.getReason();
             default -> String.valueOf(error.getMessage());
         };

@@ -15,7 +15,7 @@ public final class InterruptHook implements AutoCloseable {
     static {
         try {
             Runtime.getRuntime().addShutdownHook(new Thread(InterruptHook::runAll, "interrupted"));
-        } catch (IllegalStateException shuttingDown) {
+        } catch (IllegalStateException _) {
             // The signal came before the command had anything to report.
         }
     }

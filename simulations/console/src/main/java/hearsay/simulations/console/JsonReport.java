@@ -48,7 +48,7 @@ public final class JsonReport extends PrintWriter {
     public static void add(PrintWriter out, String name, Object value) {
         if (!(out instanceof JsonReport report)) return;
         synchronized (report.members) {
-            List<Object> array = report.arrays.computeIfAbsent(name, key -> new ArrayList<>());
+            List<Object> array = report.arrays.computeIfAbsent(name, _ -> new ArrayList<>());
             array.add(value);
             report.members.put(name, array);
         }

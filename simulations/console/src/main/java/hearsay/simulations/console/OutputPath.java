@@ -24,7 +24,7 @@ public final class OutputPath {
             // Permissions alone do not show a read-only or virtual file system.
             Files.delete(Files.createTempFile(existing, ".hearsay", ".tmp"));
             return Optional.empty();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.of(existing + " is not writable");
         }
     }
@@ -32,7 +32,7 @@ public final class OutputPath {
     public static boolean isSameFile(Path output, Path input) {
         try {
             return Files.exists(output) && Files.isSameFile(output, input);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

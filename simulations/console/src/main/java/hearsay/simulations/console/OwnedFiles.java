@@ -36,7 +36,7 @@ public final class OwnedFiles {
 
     /// @param isOfEarlierRelease recognizes by name the files of a release that kept no list
     public OwnedFiles(Path directory, Predicate<String> isOfEarlierRelease) {
-        this(directory, isOfEarlierRelease, file -> false);
+        this(directory, isOfEarlierRelease, _ -> false);
     }
 
     /// @param isInput recognizes the files that the command may have read, which are never deleted
@@ -106,7 +106,7 @@ public final class OwnedFiles {
             String name = file.getFileName() + (isFolder ? "/" : "");
             String listed = checksums.get(name);
             if (listed == null || names.contains(name)) continue;
-            if (isFolder) new OwnedFiles(file, unused -> false, isInput).deleteFolder();
+            if (isFolder) new OwnedFiles(file, _ -> false, isInput).deleteFolder();
             else if (isUnchanged(file, listed) && !isInput.test(file)) Files.delete(file);
             if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) remaining.put(name, listed);
         }
@@ -137,7 +137,7 @@ public final class OwnedFiles {
     public static boolean hasNearStart(Path file, String text) {
         try (var in = Files.newInputStream(file)) {
             return new String(in.readNBytes(4096), StandardCharsets.UTF_8).contains(text);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

@@ -32,7 +32,7 @@ public final class StandardOutput extends TerminalWriter {
         try {
             int type = (int) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") & S_IFMT;
             return type == S_IFIFO || type == S_IFSOCK;
-        } catch (IOException | UnsupportedOperationException e) {
+        } catch (IOException | UnsupportedOperationException _) {
             return false;
         }
     }

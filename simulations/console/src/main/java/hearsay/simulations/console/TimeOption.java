@@ -22,7 +22,7 @@ public final class TimeOption {
     public static final class AsWritten extends ValueConverter<String> {
         @Override
         protected String parse(String text) {
-            var unused = Quantities.parseDuration(text);
+            var _ = Quantities.parseDuration(text);
             return text;
         }
     }

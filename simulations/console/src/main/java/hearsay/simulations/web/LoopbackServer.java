@@ -54,7 +54,7 @@ public final class LoopbackServer {
     static HttpServer prefer(int port) throws IOException {
         try {
             return create(port);
-        } catch (BindException e) {
+        } catch (BindException _) {
             return create(0);
         }
     }

@@ -122,7 +122,7 @@ public final class PageServer implements AutoCloseable {
             return HttpResponse.error(400, String.valueOf(e.getMessage()));
         } catch (CommandFailedException e) {
             return HttpResponse.error(409, e.text());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return HttpResponse.error(503, "The server is shutting down.");
         } catch (RuntimeException e) {

@@ -29,12 +29,12 @@ class OwnedFilesTest {
         Files.writeString(directory.resolve("7000.log"), "the user's");
 
         assertThatThrownBy(() -> write("first")).hasMessageContaining("Hearsay did not write");
-        assertThat(new OwnedFiles(directory, name -> true).findConflict(List.of("7000.log")))
+        assertThat(new OwnedFiles(directory, _ -> true).findConflict(List.of("7000.log")))
                 .isEmpty();
     }
 
     private void write(String text) throws IOException {
-        new OwnedFiles(directory, name -> false)
+        new OwnedFiles(directory, _ -> false)
                 .write(
                         List.of("7000.log"),
                         () -> Files.writeString(directory.resolve("7000.log"), text));
@@ -71,7 +71,7 @@ class OwnedFilesTest {
     }
 
     private static void writeEmpty(Path folder, String... names) throws IOException {
-        new OwnedFiles(folder, name -> false)
+        new OwnedFiles(folder, _ -> false)
                 .write(
                         List.of(names),
                         () -> {

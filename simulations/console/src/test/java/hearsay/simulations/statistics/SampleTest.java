@@ -35,6 +35,6 @@ class SampleTest {
     @Test
     void rejects_empty_sample() {
         assertThatIllegalArgumentException().isThrownBy(() -> Sample.of(List.<Double>of()));
-        assertThatIllegalArgumentException().isThrownBy(() -> Sample.percentile(50, 0, i -> 0));
+        assertThatIllegalArgumentException().isThrownBy(() -> Sample.percentile(50, 0, _ -> 0));
     }
 }

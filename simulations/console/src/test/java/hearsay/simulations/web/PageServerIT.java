@@ -29,7 +29,7 @@ class PageServerIT {
     void start() throws IOException {
         server =
                 new PageServer(Optional.of(0))
-                                .get("/", form -> HttpResponse.text("the page"))
+                                .get("/", _ -> HttpResponse.text("the page"))
                                 .post("/echo", form -> HttpResponse.text(form.required("word")))
                                 .stream("/events", page -> page.send("more", "{}"));
         server.start();

@@ -76,7 +76,7 @@ final class CommandLogMeasurement {
             measureProxy();
         } catch (IOException e) {
             throw new CommandFailedException("Cannot measure the command log: " + e.getMessage());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new CommandFailedException("Interrupted.");
         }

@@ -71,7 +71,7 @@ final class MetricsPage {
         try {
             var matcher = CPU_MODEL.matcher(Files.readString(Path.of("/proc/cpuinfo")));
             if (matcher.find()) model = matcher.group(1).strip();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // Fall back to the architecture name.
         }
         return String.format(Locale.ROOT, "%d cores (%s)", cores, model);

@@ -199,7 +199,7 @@ final class SimulatorBenchmark {
         private void sendNext(ClusterClient client, RandomGenerator rng, long intervalNanos) {
             var key = "counter-" + rng.nextInt(KEY_COUNT);
             client.send(this, RequestOptions.NONE, INCR, key.getBytes(StandardCharsets.US_ASCII));
-            var unused =
+            var _ =
                     world.eventQueue()
                             .after(intervalNanos, () -> sendNext(client, rng, intervalNanos));
         }

@@ -190,7 +190,7 @@ final class TlsMeasurement implements InterleavedMeasurement {
     private static void deleteRecursively(Path directory) {
         try (var files = Files.walk(directory)) {
             for (var file : files.sorted(Comparator.reverseOrder()).toList()) Files.delete(file);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The system eventually cleans up its temporary directory anyway.
         }
     }

@@ -167,7 +167,7 @@ final class RecoveryCommand implements Callable<Integer> {
         // Initialize logging up front: it prints a warning if several threads race to initialize
         // it.
         LoggerFactory.getILoggerFactory();
-        var unused = ParallelTasks.run(parallelism, runs);
+        var _ = ParallelTasks.run(parallelism, runs);
         out.println();
         out.print(table(subjects, points.values()));
         JsonReport.put(out, "masters", masterCount);

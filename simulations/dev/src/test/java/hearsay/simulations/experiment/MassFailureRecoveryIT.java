@@ -28,8 +28,8 @@ class MassFailureRecoveryIT {
         var version = ServerVersion.fromId("valkey-9.0").orElseThrow();
         var undisturbed = new MassFailureRecovery(plan, 49, version, 1, Duration.ZERO);
         var stalled = new MassFailureRecovery(plan, 49, version, 1, Duration.ofSeconds(35));
-        undisturbed.run(progress -> {});
-        stalled.run(progress -> {});
+        undisturbed.run(_ -> {});
+        stalled.run(_ -> {});
         assertThat(undisturbed.secondsSinceSuspicion()).isGreaterThan(2.0 * timeout.toSeconds());
         assertThat(stalled.secondsSinceSuspicion()).isLessThan(1.5 * timeout.toSeconds());
     }

@@ -19,7 +19,7 @@ class MassFailureRecoveryTest {
         var recovery =
                 new MassFailureRecovery(
                         WorldPlan.of(7, 1, TIMEOUT), 3, ServerVersion.REDIS_7_2, 1, Duration.ZERO);
-        recovery.run(progress -> {});
+        recovery.run(_ -> {});
         assertThat(recovery.secondsSinceSuspicion()).isPositive();
         assertThat(recovery.recoverySeconds())
                 .isFinite()

@@ -121,7 +121,7 @@ final class BadClientsIT {
         try {
             // 50 MB of replies: far more than the kernel's buffers and the limit hold together.
             send(stalledClient, "GET value\r\n".repeat(100));
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The node has already disconnected the client, which is the expected outcome.
         }
         Eventually.holds(() -> {
@@ -181,7 +181,7 @@ final class BadClientsIT {
                 count += n;
                 n = socket.getInputStream().read(buffer);
             }
-        } catch (IOException reset) {
+        } catch (IOException _) {
             // A reset counts as a close.
         }
         return count;

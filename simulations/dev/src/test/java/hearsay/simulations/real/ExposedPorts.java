@@ -242,7 +242,7 @@ final class ExposedPorts implements AutoCloseable {
     private void startPageServer() throws Exception {
         var server = new PageServer(Optional.of(0));
         running.push(server);
-        server.get("/", form -> HttpResponse.html("page ".repeat(REQUEST_COUNT))).start();
+        server.get("/", _ -> HttpResponse.html("page ".repeat(REQUEST_COUNT))).start();
         int port = URI.create(server.url()).getPort();
         var request = bytes("GET / HTTP/1.1\r\nHost: 127.0.0.1:" + port + "\r\n\r\n");
         ports.put(

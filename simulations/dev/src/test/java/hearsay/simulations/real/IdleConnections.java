@@ -70,7 +70,7 @@ final class IdleConnections implements AutoCloseable {
         System.out.write('.');
         System.out.flush();
         // Block until the parent kills this process or exits.
-        var unused = System.in.read();
+        var _ = System.in.read();
         for (var connection : List.copyOf(channels)) connection.close();
     }
 

@@ -59,7 +59,7 @@ final class KeyWriter implements AutoCloseable {
                     acknowledgedKeys.add(key);
                     acknowledgedCount = acknowledgedKeys.size();
                 }
-            } catch (JedisException unacknowledged) {
+            } catch (JedisException _) {
                 // As for any client during a failover, the outcome of this write is unknown.
             }
         }

@@ -60,7 +60,7 @@ final class ProcessExitIT {
                 var client = BlockingClient.to("127.0.0.1", port)) {
             assertThat(FreePorts.isFree(port)).isFalse();
             assertThat(FreePorts.isFree(port + 10_000)).isFalse();
-            var unused = client.connection().send("SHUTDOWN");
+            var _ = client.connection().send("SHUTDOWN");
             assertThat(node.awaitExit()).as(node.output()).isZero();
             assertPortsFree(port);
         }

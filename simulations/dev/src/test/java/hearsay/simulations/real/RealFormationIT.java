@@ -24,8 +24,8 @@ class RealFormationIT {
 
     @Test
     void repeats_meet_after_abandoned_handshake() throws Exception {
-        try (var first = new ScriptedServer(request -> OK);
-                var second = new ScriptedServer(request -> OK)) {
+        try (var first = new ScriptedServer(_ -> OK);
+                var second = new ScriptedServer(_ -> OK)) {
             String bothNodes =
                     nodeLine('a', first, "myself,master") + nodeLine('b', second, "master");
             first.setScript(request ->
@@ -56,8 +56,8 @@ class RealFormationIT {
 
     @Test
     void no_tick_can_fall_between_the_meets_of_a_replica_and_its_new_role() throws Exception {
-        try (var master = new ScriptedServer(request -> OK);
-                var replica = new ScriptedServer(request -> OK);
+        try (var master = new ScriptedServer(_ -> OK);
+                var replica = new ScriptedServer(_ -> OK);
                 var formation =
                         new ClusterFormation(
                                 directory,

@@ -66,7 +66,7 @@ final class RealNode implements AutoCloseable {
         args.addAll(List.of("--dir", directory.toString(), "--loglevel", "warning"));
         for (var directive : directives) args.addAll(List.of(directive.split(" ")));
         return RedisConf.read(
-                CommandLine.parse(args), new DiskConfigFiles(Path.of(""), System.in), name -> true);
+                CommandLine.parse(args), new DiskConfigFiles(Path.of(""), System.in), _ -> true);
     }
 
     static Path createTempDirectory() {

@@ -126,7 +126,7 @@ class RealTrafficIT {
                         workloads,
                         new ClientEnvironment(
                                 seeds,
-                                number -> PORTS,
+                                _ -> PORTS,
                                 endpoint -> Integer.toString(endpoint.port()),
                                 PORTS.loop().nanoTime()),
                         random::split,

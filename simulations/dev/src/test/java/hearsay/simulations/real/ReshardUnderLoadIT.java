@@ -116,7 +116,7 @@ class ReshardUnderLoadIT {
 
     private static void subscribe(ClusterClient client, String channel, Queue<String> received) {
         Subscriber.Listener listener =
-                (from, message) -> received.add(new String(message, StandardCharsets.UTF_8));
+                (_, message) -> received.add(new String(message, StandardCharsets.UTF_8));
         client.subscriber(listener).subscribeSharded(channel).toCompletableFuture().join();
     }
 
@@ -151,7 +151,7 @@ class ReshardUnderLoadIT {
             ClusterClient client, String tag, long next, CompletableFuture<Void> done) {
         var value = Long.toString(next);
         client.send("MSET", tag + 1, value, tag + 2, value)
-                .thenCompose(ok -> client.send("MGET", tag + 1, tag + 2))
+                .thenCompose(_ -> client.send("MGET", tag + 1, tag + 2))
                 .whenComplete((reply, failure) -> {
                     operationCount.addAndGet(2);
                     if (failure != null

@@ -62,7 +62,7 @@ final class ScriptedServer implements AutoCloseable {
                 var socket = listener.accept();
                 sockets.add(socket);
                 Thread.ofVirtual().start(() -> serve(socket));
-            } catch (IOException closed) {
+            } catch (IOException _) {
                 return;
             }
         }
@@ -76,7 +76,7 @@ final class ScriptedServer implements AutoCloseable {
                 requests.add(String.join(" ", request));
                 socket.getOutputStream().write(script.reply(request).getBytes(ISO_8859_1));
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The peer disconnected, or the test closed this server.
         }
     }

@@ -120,7 +120,7 @@ final class SentinelRulesIT {
     @EnumSource(Kind.class)
     @DisplayName("shows a master that rejects its password as disconnected")
     void master_rejecting_password_is_flagged_disconnected(Kind kind) throws Exception {
-        try (var master = new ScriptedServer(request -> "-NOAUTH Authentication required.\r\n");
+        try (var master = new ScriptedServer(_ -> "-NOAUTH Authentication required.\r\n");
                 var sentinel = SentinelUnderIT.start(kind, master.port(), 1, "auth-pass wrong")) {
             Eventually.holds(() ->
                     assertThat(

@@ -59,7 +59,7 @@ final class TwoHostsIT {
             try (var socket = new Socket("127.0.0.1", nodeA.port() + 10_000)) {
                 socket.getOutputStream().write(bytes);
                 socket.getOutputStream().flush();
-            } catch (java.io.IOException e) {
+            } catch (java.io.IOException _) {
                 // The node is expected to close the connection.
             }
         }

@@ -150,7 +150,7 @@ final class UnauthenticatedClientsIT {
             for (var buffer = ByteBuffer.wrap(payload); buffer.hasRemaining(); ) {
                 if (client.write(buffer) == 0) return;
             }
-        } catch (IOException closed) {
+        } catch (IOException _) {
             // The server closed the connection early.
         }
     }
@@ -168,7 +168,7 @@ final class UnauthenticatedClientsIT {
             int read = client.read(readBuffer);
             while (read > 0) read = client.read(readBuffer.clear());
             return read < 0;
-        } catch (IOException reset) {
+        } catch (IOException _) {
             return true;
         }
     }
@@ -196,8 +196,7 @@ final class UnauthenticatedClientsIT {
     @EnumSource(Kind.class)
     void idle_connections_use_bounded_memory_and_block_no_client(Kind kind) throws Exception {
         var port = ports.get(kind);
-        try (var idleConnections =
-                IdleConnections.open(port.address(), idleConnectionCount(kind))) {
+        try (var _ = IdleConnections.open(port.address(), idleConnectionCount(kind))) {
             if (!countsTowardsMaxclients(kind)) port.authorizedCheck().check();
             awaitIdleCpu();
             assertThat(usedMemory() - baselineBytes)

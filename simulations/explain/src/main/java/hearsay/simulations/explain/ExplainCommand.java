@@ -194,7 +194,7 @@ public final class ExplainCommand implements Callable<Integer> {
                             ? LocalDateTime.parse(iso)
                             : LocalDate.parse(iso).atStartOfDay();
             return time.toInstant(ZoneOffset.UTC).toEpochMilli();
-        } catch (DateTimeParseException | ArithmeticException e) {
+        } catch (DateTimeParseException | ArithmeticException _) {
             throw CommandFailedException.usage(
                     "%s: '%s' is not a time; expected 2026-11-20 or 2026-11-20T12:00."
                             .formatted(option, Printable.of(text)));

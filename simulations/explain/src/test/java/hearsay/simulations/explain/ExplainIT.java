@@ -91,7 +91,7 @@ class ExplainIT {
     }
 
     private static Scorecard score(int firstSeed, int lastSeed) {
-        var unused = ExternalTools.require("cc");
+        var _ = ExternalTools.require("cc");
         List<ServerProgram> programs =
                 Stream.of("redis-7.2", "redis-8.8", "valkey-9.1")
                         .map(version ->

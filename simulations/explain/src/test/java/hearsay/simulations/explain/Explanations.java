@@ -16,8 +16,7 @@ final class Explanations {
     private Explanations() {}
 
     static Logs read(Map<String, List<String>> files) {
-        var collector =
-                new LogCollector(List.copyOf(files.keySet()), millis -> true, progress -> {});
+        var collector = new LogCollector(List.copyOf(files.keySet()), _ -> true, _ -> {});
         files.forEach((name, lines) ->
                 collector.read(
                         name, new ByteArrayInputStream(String.join("\n", lines).getBytes(UTF_8))));

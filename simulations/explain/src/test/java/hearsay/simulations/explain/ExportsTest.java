@@ -106,7 +106,7 @@ class ExportsTest {
                 archive.write(PLAIN.getBytes(StandardCharsets.UTF_8));
             }
         }
-        var collector = new LogCollector(List.of("logs.zip"), millis -> true, progress -> {});
+        var collector = new LogCollector(List.of("logs.zip"), _ -> true, _ -> {});
         collector.read("logs.zip", new ByteArrayInputStream(bytes.toByteArray()));
 
         assertThat(statements(collector.finish())).isEqualTo(statements(PLAIN));

@@ -27,7 +27,7 @@ final class LogDamage {
     /// reveal nothing.
     static Map<String, List<String>> asInContainers(Map<String, List<String>> logs) {
         var renamed = new TreeMap<String, List<String>>();
-        logs.forEach((port, lines) ->
+        logs.forEach((_, lines) ->
                 renamed.put(
                         "pod-" + (char) ('a' + renamed.size()),
                         lines.stream()

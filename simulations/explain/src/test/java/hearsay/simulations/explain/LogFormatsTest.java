@@ -148,7 +148,7 @@ class LogFormatsTest {
     }
 
     private static Logs read(byte[] bytes) {
-        var collector = new LogCollector(List.of("a.log"), millis -> true, progress -> {});
+        var collector = new LogCollector(List.of("a.log"), _ -> true, _ -> {});
         collector.read("a.log", new ByteArrayInputStream(bytes));
         return collector.finish();
     }

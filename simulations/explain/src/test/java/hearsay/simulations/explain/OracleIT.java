@@ -44,7 +44,7 @@ class OracleIT {
     }
 
     private static void check(Stream<Scenario> scenarios) {
-        var unused = ExternalTools.require("cc");
+        var _ = ExternalTools.require("cc");
         var score = new TruthScore();
         scenarios.flatMap(scenario -> run(scenario).stream()).forEach(score::add);
         System.out.println(String.join("\n", score.mistakes) + "\n" + score);

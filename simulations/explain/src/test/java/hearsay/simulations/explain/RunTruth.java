@@ -161,7 +161,7 @@ record RunTruth(
     private static List<Long> trueTimes(List<String> lines, List<EventLogEntry> entries) {
         Map<String, Deque<Long>> known = new HashMap<>();
         for (var entry : entries)
-            known.computeIfAbsent(entry.text(), text -> new ArrayDeque<>())
+            known.computeIfAbsent(entry.text(), _ -> new ArrayDeque<>())
                     .add(entry.nanos() / 1_000_000);
         List<Long> times = new ArrayList<>();
         Long error = null;

@@ -83,8 +83,8 @@ final class Scorecard {
                 headlines.size() == 1
                         && headlines.getFirst().cause() == expected
                         && headlines.getFirst().statement().certainty() != Certainty.CANNOT_TELL;
-        byCause.computeIfAbsent(expected, key -> new Share()).add(isRight);
-        byRelease.computeIfAbsent(truth.release(), key -> new Share()).add(isRight);
+        byCause.computeIfAbsent(expected, _ -> new Share()).add(isRight);
+        byRelease.computeIfAbsent(truth.release(), _ -> new Share()).add(isRight);
         if (!causes.add(isRight))
             addMistake(
                     truth,

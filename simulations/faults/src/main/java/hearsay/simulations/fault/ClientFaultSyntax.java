@@ -55,7 +55,7 @@ public final class ClientFaultSyntax {
                     new Word(
                             "reset-connection",
                             List.of(),
-                            options -> new ResetConnection(),
+                            _ -> new ResetConnection(),
                             "closes the connection instead of executing the command"),
                     new Word(
                             "error-reply",
@@ -70,7 +70,7 @@ public final class ClientFaultSyntax {
                     new Word(
                             "silence",
                             List.of(),
-                            options -> new Silence(),
+                            _ -> new Silence(),
                             "holds the connection's traffic until the fault is removed"),
                     new Word(
                             "drop-reply",
@@ -96,7 +96,7 @@ public final class ClientFaultSyntax {
                     new Word(
                             "refuse-connections",
                             List.of(),
-                            options -> new RefuseConnections(),
+                            _ -> new RefuseConnections(),
                             "closes new connections before their first command"));
 
     private ClientFaultSyntax() {}
@@ -155,9 +155,9 @@ public final class ClientFaultSyntax {
     public static Map<String, String> toOptions(ClientFaultRule rule) {
         var options = new LinkedHashMap<String, String>();
         switch (rule.action()) {
-            case RefuseConnections refuse -> {}
-            case ResetConnection reset -> {}
-            case Silence silence -> {}
+            case RefuseConnections _ -> {}
+            case ResetConnection _ -> {}
+            case Silence _ -> {}
             case ErrorReply error -> options.put("error", error.error());
             case DelayCommand delay -> options.put("by", Quantities.of(delay.by()));
             case DelayReply delay -> options.put("by", Quantities.of(delay.by()));
@@ -275,7 +275,7 @@ public final class ClientFaultSyntax {
         var text = options.get("by");
         try {
             return Quantities.parseDuration(text == null ? "" : text);
-        } catch (IllegalArgumentException notADuration) {
+        } catch (IllegalArgumentException _) {
             throw invalid("by", "a duration such as 500ms or 3s", text);
         }
     }
@@ -295,7 +295,7 @@ public final class ClientFaultSyntax {
     private static double probability(String text) {
         try {
             return Quantities.parseFraction(text);
-        } catch (IllegalArgumentException notAFraction) {
+        } catch (IllegalArgumentException _) {
             throw invalid("probability", "a number up to 1 or a percentage", text);
         }
     }

@@ -152,9 +152,9 @@ public final class LiveTargetResolver<N> {
 
     private void checkSupported(TargetSelector target) {
         switch (target) {
-            case TargetSelector.It it -> throw scenarioOnlyError(target);
-            case TargetSelector.Winner winner -> throw scenarioOnlyError(target);
-            case TargetSelector.OnlyMaster master when new SnapshotRoles().voters().size() > 1 ->
+            case TargetSelector.It _ -> throw scenarioOnlyError(target);
+            case TargetSelector.Winner _ -> throw scenarioOnlyError(target);
+            case TargetSelector.OnlyMaster _ when new SnapshotRoles().voters().size() > 1 ->
                     throw invalidTarget(
                             target,
                             "is ambiguous, because there are several masters; expected 'master of key NAME', 'master of slot N' or 'any master'");
@@ -164,7 +164,7 @@ public final class LiveTargetResolver<N> {
                 checkArea(target, place.area());
                 checkSupported(place.nodes());
             }
-            case TargetSelector.ReplicaOf(int slot, var rank)
+            case TargetSelector.ReplicaOf(int _, var rank)
                     when (rank == Rank.BEST || rank == Rank.WORST)
                             && nodes.stream().allMatch(node -> node.offset() < 0) ->
                     throw invalidTarget(

@@ -33,7 +33,7 @@ public final class Quantities {
                     parseDecimal(matcher.group(1))
                             .multiply(BigDecimal.valueOf(unit))
                             .longValueExact());
-        } catch (ArithmeticException e) {
+        } catch (ArithmeticException _) {
             throw new IllegalArgumentException(
                     "'" + text.strip() + "' is finer than a nanosecond or longer than 290 years");
         }
@@ -82,7 +82,7 @@ public final class Quantities {
         requireShort(number);
         try {
             return new BigDecimal(number);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw new IllegalArgumentException("'" + number + "' is not a number");
         }
     }

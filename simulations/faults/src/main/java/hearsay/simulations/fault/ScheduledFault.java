@@ -47,21 +47,21 @@ public record ScheduledFault(
     /// Returns whether the fault can be limited to the links between two sets of nodes.
     private static boolean appliesToLinks(Fault fault) {
         return switch (fault) {
-            case Fault.Partition(var shape, var clients) ->
+            case Fault.Partition(var shape, _) ->
                     shape == Fault.Partition.Shape.ISOLATE
                             || shape == Fault.Partition.Shape.MUTE
                             || shape == Fault.Partition.Shape.DEAF;
-            case Fault.Delay delay -> true;
-            case Fault.Loss loss -> true;
-            case Fault.Duplication duplication -> true;
-            case Fault.Reordering reordering -> true;
-            case Fault.Bandwidth bandwidth -> true;
-            case Fault.DropMessages drop -> true;
-            case Fault.ResetLinks reset -> true;
-            case Fault.Hold hold -> true;
-            case Fault.HoldMessages hold -> true;
-            case Fault.Release release -> true;
-            case Fault.ReleaseMessages release -> true;
+            case Fault.Delay _ -> true;
+            case Fault.Loss _ -> true;
+            case Fault.Duplication _ -> true;
+            case Fault.Reordering _ -> true;
+            case Fault.Bandwidth _ -> true;
+            case Fault.DropMessages _ -> true;
+            case Fault.ResetLinks _ -> true;
+            case Fault.Hold _ -> true;
+            case Fault.HoldMessages _ -> true;
+            case Fault.Release _ -> true;
+            case Fault.ReleaseMessages _ -> true;
             default -> false;
         };
     }

@@ -232,7 +232,7 @@ public final class TargetSelectorText {
         return switch (target) {
             case TargetSelector.Port port -> Integer.toString(port.port());
             case TargetSelector.Named named -> named.name();
-            case TargetSelector.OnlyMaster master -> "master";
+            case TargetSelector.OnlyMaster _ -> "master";
             case TargetSelector.MasterOf master -> "master of slot " + master.slot();
             case TargetSelector.ReplicaOf replica ->
                     (replica.rank() == TargetSelector.ReplicaOf.Rank.EVERY
@@ -248,16 +248,16 @@ public final class TargetSelectorText {
                     all.role() == TargetSelector.Role.NODE
                             ? "all"
                             : "all " + keyword(all.role()) + "s";
-            case TargetSelector.Minority minority -> "minority of the masters";
-            case TargetSelector.Majority majority -> "majority of the masters";
+            case TargetSelector.Minority _ -> "minority of the masters";
+            case TargetSelector.Majority _ -> "majority of the masters";
             case TargetSelector.WithReplicas withReplicas ->
                     of(withReplicas.masters()) + " and its replicas";
             case TargetSelector.Union union ->
                     String.join(
                             ", ", union.selectors().stream().map(TargetSelectorText::of).toList());
             case TargetSelector.Link link -> of(link.some()) + " to " + of(link.others());
-            case TargetSelector.It it -> "it";
-            case TargetSelector.Winner winner -> "the winner";
+            case TargetSelector.It _ -> "it";
+            case TargetSelector.Winner _ -> "the winner";
         };
     }
 

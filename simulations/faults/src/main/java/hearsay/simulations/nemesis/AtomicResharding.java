@@ -114,7 +114,7 @@ final class AtomicResharding extends SlotMigration {
                             else
                                 send(
                                         driver,
-                                        cancelled -> retry(report.error()),
+                                        _ -> retry(report.error()),
                                         dialect.cancelCommand(started));
                         }
                     }

@@ -66,7 +66,7 @@ final class AwaitedSteps implements Steps {
     public void await(Wait wait) {
         try {
             wait.run(testbed);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             throw new Interrupted();
         }
     }

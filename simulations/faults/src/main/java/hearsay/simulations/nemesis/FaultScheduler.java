@@ -82,7 +82,7 @@ public final class FaultScheduler {
     /// Schedules faults whose random choices depend only on the run's seed and on their order.
     public void beginPaired(List<ScheduledFault> faults, long runSeed) {
         var source = new SplittableRandom(runSeed);
-        begin(faults, scheduled -> source.split());
+        begin(faults, _ -> source.split());
     }
 
     private void begin(
@@ -136,7 +136,7 @@ public final class FaultScheduler {
     public void stop() {
         stopInjecting();
         healedNanos = healedNanos();
-        nemesis.heal(injection -> true);
+        nemesis.heal(_ -> true);
     }
 
     /// Returns the time of the final healing, or else the current time.
@@ -277,7 +277,7 @@ public final class FaultScheduler {
                         : injectIntoNodes(fault, selector, cause, rng);
         if (injection == null) return;
         attempts.add(new Attempt(scheduled, injection, startNanos, elapsed));
-        injections.computeIfAbsent(scheduled, key -> new ArrayList<>()).add(injection);
+        injections.computeIfAbsent(scheduled, _ -> new ArrayList<>()).add(injection);
         injected.add(
                 new ScheduledFault(
                         new When.At(triggers.elapsed()),

@@ -53,8 +53,8 @@ final class FaultSeed {
                             var down,
                             var gap,
                             var version,
-                            var runbook,
-                            var directives) ->
+                            _,
+                            _) ->
                     "RollingRestart[order=%s, step=%s, bySigterm=%s, down=%s, gap=%s%s]"
                             .formatted(
                                     order,

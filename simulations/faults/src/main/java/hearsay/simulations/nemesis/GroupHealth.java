@@ -83,7 +83,7 @@ final class GroupHealth {
                 port,
                 SlotMigration.encode(command),
                 reply -> finish.accept(isHealthy(reply) ? onHealthy : onUnhealthy),
-                reason -> finish.accept(onUnhealthy));
+                _ -> finish.accept(onUnhealthy));
     }
 
     private static boolean isHealthy(Reply reply) {

@@ -69,7 +69,7 @@ public final class Nemesis {
             var injection = apply(fault, target, rng, steps);
             steps.finish();
             return injection;
-        } catch (AwaitedSteps.Interrupted e) {
+        } catch (AwaitedSteps.Interrupted _) {
             throw new InterruptedException();
         }
     }
@@ -85,7 +85,7 @@ public final class Nemesis {
             // A failover makes no random choice.
             apply(failover, Target.of(List.of(port)), () -> 0, steps);
             steps.finish();
-        } catch (AwaitedSteps.Interrupted e) {
+        } catch (AwaitedSteps.Interrupted _) {
             throw new InterruptedException();
         }
     }
@@ -162,8 +162,8 @@ public final class Nemesis {
 
     private static boolean selectsMastersByRole(TargetSelector selector) {
         return switch (selector) {
-            case TargetSelector.MasterOf master -> true;
-            case TargetSelector.OnlyMaster master -> true;
+            case TargetSelector.MasterOf _ -> true;
+            case TargetSelector.OnlyMaster _ -> true;
             case TargetSelector.Any any -> any.role() == TargetSelector.Role.MASTER;
             case TargetSelector.All all -> all.role() == TargetSelector.Role.MASTER;
             case TargetSelector.Union union ->
@@ -194,18 +194,18 @@ public final class Nemesis {
     private Effect effectOf(Fault fault, Target target, RandomGenerator rng, Steps steps) {
         var ports = target.ports();
         return switch (fault) {
-            case Fault.Crash f -> Effect.onEach(ports, processes::crash);
-            case Fault.Stop f -> Effect.onEach(ports, port -> processes.stop(port, steps));
-            case Fault.PowerCut f -> Effect.onEach(ports, processes::cutPower);
+            case Fault.Crash _ -> Effect.onEach(ports, processes::crash);
+            case Fault.Stop _ -> Effect.onEach(ports, port -> processes.stop(port, steps));
+            case Fault.PowerCut _ -> Effect.onEach(ports, processes::cutPower);
             case Fault.Restart restart ->
                     Effect.onEach(ports, port -> restart(port, restart, steps));
-            case Fault.Restore f ->
+            case Fault.Restore _ ->
                     Effect.onEach(ports, port -> processes.restore(port, platform()));
             case Fault.RollingRestart rolling ->
                     new RollingRestarter(
                                     testbed, processes, operator, rolling, ports, steps, onChange)
                             .begin();
-            case Fault.Pause f -> processes.pause(ports, steps);
+            case Fault.Pause _ -> processes.pause(ports, steps);
             case Fault.Busy(var kind) ->
                     Effect.onEach(
                             ports,
@@ -221,8 +221,8 @@ public final class Nemesis {
             case Fault.ClockDrift(var partsPerMillion) ->
                     machines.driftClocks(ports, partsPerMillion);
             case Fault.SlowDisk(var sync) -> machines.slowDownDisks(ports, sync);
-            case Fault.FullDisk f -> machines.fillDisks(ports);
-            case Fault.FailedSync f -> machines.failNextSync(ports);
+            case Fault.FullDisk _ -> machines.fillDisks(ports);
+            case Fault.FailedSync _ -> machines.failNextSync(ports);
             case Fault.UnreadableFile(var name) -> machines.makeUnreadable(ports, name);
             case Fault.LoseFile(var name) -> machines.loseFile(ports, name);
             case Fault.Partition partition -> network.partition(partition, target, rng, steps);
@@ -247,11 +247,11 @@ public final class Nemesis {
                                     isFrom),
                             steps);
             case Fault.Lookups lookups -> network.impairLookups(lookups, target, platform());
-            case Fault.ResetLinks f -> network.reset(target, steps);
-            case Fault.Hold f -> network.hold(target, steps);
+            case Fault.ResetLinks _ -> network.reset(target, steps);
+            case Fault.Hold _ -> network.hold(target, steps);
             case Fault.HoldMessages hold -> network.holdMessages(target, hold, steps);
             case Fault.ReleaseMessages(var count) -> network.releaseMessages(target, count, steps);
-            case Fault.Release f -> {
+            case Fault.Release _ -> {
                 int count = heal(each -> isReleasedBy(each, target));
                 yield Effect.done(() -> count, "no traffic of its nodes was being held");
             }
@@ -260,16 +260,16 @@ public final class Nemesis {
             case Fault.ManualFailover(var kind) -> operator.failOver(ports, kind, steps);
             case Fault.ManagedFailover(var oldConnections) ->
                     operator.failOverManaged(ports, Optional.of(oldConnections), steps);
-            case Fault.LoseWrites f when !steps.isAwaited() ->
+            case Fault.LoseWrites _ when !steps.isAwaited() ->
                     Effect.onEach(
                             ports,
                             port ->
                                     new ScheduledWriteLoss(testbed, port)
                                             .begin(network, processes, steps));
-            case Fault.LoseWrites f -> operator.loseWrites(target, steps);
+            case Fault.LoseWrites _ -> operator.loseWrites(target, steps);
             case Fault.Reshard reshard -> operator.reshard(reshard, target, rng, steps);
             case Fault.Order order -> operator.send(ports, order, steps);
-            case Fault.Random f ->
+            case Fault.Random _ ->
                     throw new InvalidFaultException(
                             "fault", "random needs a schedule; expected one of its choices");
         };

@@ -185,8 +185,7 @@ final class NetworkFaults {
         Route route = target.isLink() ? target.route(true) : target.route();
         int count =
                 network(steps)
-                        .releaseMessages(
-                                target.isEverywhere() ? (from, to) -> true : route, maxCount);
+                        .releaseMessages(target.isEverywhere() ? (_, _) -> true : route, maxCount);
         log(
                 FaultEvent.Type.FAULT,
                 "delivers %s of the held messages%s".formatted(count, where(target)),

@@ -112,7 +112,7 @@ final class OperatorActions {
                     log(port, line, Operator.Outcome.of(line, reply), steps.nanos() - sentNanos);
                     onReply.accept(Optional.of(reply));
                 },
-                reason -> {
+                _ -> {
                     log(port, line, Operator.Outcome.NO_REPLY, steps.nanos() - sentNanos);
                     onReply.accept(Optional.empty());
                 });

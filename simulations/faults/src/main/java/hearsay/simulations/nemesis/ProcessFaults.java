@@ -152,7 +152,7 @@ final class ProcessFaults {
         var own =
                 pauses.compute(
                         port,
-                        (key, known) ->
+                        (_, known) ->
                                 !wasRunning && known != null && known.startCount == startCount
                                         ? known
                                         : new Pauses(startCount, new AtomicInteger()));

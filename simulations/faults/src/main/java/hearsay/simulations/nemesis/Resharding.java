@@ -76,7 +76,7 @@ final class Resharding extends SlotMigration {
                 from,
                 keys -> {
                     if (keys.items().isEmpty()) close(from, to);
-                    else send(from, moved -> moveKeys(from, to), migrateCommand(to, keys.items()));
+                    else send(from, _ -> moveKeys(from, to), migrateCommand(to, keys.items()));
                 },
                 "CLUSTER",
                 "GETKEYSINSLOT",
@@ -135,7 +135,7 @@ final class Resharding extends SlotMigration {
                         id ->
                                 send(
                                         port,
-                                        reply -> onSuccess.run(),
+                                        _ -> onSuccess.run(),
                                         "CLUSTER",
                                         "SETSLOT",
                                         Integer.toString(slot),

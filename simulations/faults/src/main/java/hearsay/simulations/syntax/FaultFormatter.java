@@ -117,47 +117,47 @@ public final class FaultFormatter {
     /// Returns the scenario keyword of a fault.
     public static String keyword(Fault fault) {
         return switch (fault) {
-            case Fault.Crash crash -> "crash";
-            case Fault.PowerCut powerCut -> "power-cut";
-            case Fault.Stop stop -> "stop";
-            case Fault.Restart restart -> "restart";
-            case Fault.Restore restore -> "restart";
-            case Fault.RollingRestart restarts -> "rolling-restart";
-            case Fault.Pause pause -> "pause";
-            case Fault.PauseWorker pause -> "pause-worker";
-            case Fault.Busy busy -> "busy";
+            case Fault.Crash _ -> "crash";
+            case Fault.PowerCut _ -> "power-cut";
+            case Fault.Stop _ -> "stop";
+            case Fault.Restart _ -> "restart";
+            case Fault.Restore _ -> "restart";
+            case Fault.RollingRestart _ -> "rolling-restart";
+            case Fault.Pause _ -> "pause";
+            case Fault.PauseWorker _ -> "pause-worker";
+            case Fault.Busy _ -> "busy";
             case Fault.Lookups lookups -> lookups.fail() ? "failed-lookup" : "slow-lookup";
-            case Fault.DeletePod deletion -> "delete-pod";
-            case Fault.RollingUpdate update -> "rolling-update";
-            case Fault.Drain drain -> "drain";
-            case Fault.ClockJump jump -> "clock-jump";
-            case Fault.ClockDrift drift -> "clock-drift";
+            case Fault.DeletePod _ -> "delete-pod";
+            case Fault.RollingUpdate _ -> "rolling-update";
+            case Fault.Drain _ -> "drain";
+            case Fault.ClockJump _ -> "clock-jump";
+            case Fault.ClockDrift _ -> "clock-drift";
             case Partition partition -> ScenarioSection.keyword(partition.shape());
-            case Fault.Delay delay -> "delay";
-            case Fault.Loss loss -> "loss";
-            case Fault.Duplication duplication -> "duplication";
-            case Fault.Reordering reordering -> "reordering";
-            case Fault.Bandwidth bandwidth -> "bandwidth";
-            case Fault.DropMessages drop -> "drop";
-            case Fault.ResetLinks reset -> "reset-links";
-            case Fault.Hold hold -> "hold";
-            case Fault.HoldMessages hold -> "hold";
-            case Fault.ReleaseMessages release -> "release";
-            case Fault.Release release -> "release";
-            case Fault.LoseWrites loss -> "lose-writes";
+            case Fault.Delay _ -> "delay";
+            case Fault.Loss _ -> "loss";
+            case Fault.Duplication _ -> "duplication";
+            case Fault.Reordering _ -> "reordering";
+            case Fault.Bandwidth _ -> "bandwidth";
+            case Fault.DropMessages _ -> "drop";
+            case Fault.ResetLinks _ -> "reset-links";
+            case Fault.Hold _ -> "hold";
+            case Fault.HoldMessages _ -> "hold";
+            case Fault.ReleaseMessages _ -> "release";
+            case Fault.Release _ -> "release";
+            case Fault.LoseWrites _ -> "lose-writes";
             case Fault.Client client -> client.rule().action().keyword();
-            case Fault.SlowDisk slow -> "slow-disk";
-            case Fault.FullDisk full -> "full-disk";
-            case Fault.LoseFile lost -> "lose-file";
-            case Fault.FailedSync failed -> "failed-sync";
-            case Fault.UnreadableFile unreadable -> "unreadable-file";
-            case Fault.Heal heal -> "heal";
-            case Fault.ManualFailover failover -> "failover";
-            case Fault.ManagedFailover failover -> "failover";
+            case Fault.SlowDisk _ -> "slow-disk";
+            case Fault.FullDisk _ -> "full-disk";
+            case Fault.LoseFile _ -> "lose-file";
+            case Fault.FailedSync _ -> "failed-sync";
+            case Fault.UnreadableFile _ -> "unreadable-file";
+            case Fault.Heal _ -> "heal";
+            case Fault.ManualFailover _ -> "failover";
+            case Fault.ManagedFailover _ -> "failover";
             case Fault.Reshard reshard ->
                     reshard.method() == MigrationMethod.KEY_BY_KEY ? "reshard" : "move-slots";
-            case Fault.Order order -> "send";
-            case Fault.Random random -> "random";
+            case Fault.Order _ -> "send";
+            case Fault.Random _ -> "random";
         };
     }
 
@@ -170,7 +170,7 @@ public final class FaultFormatter {
                                     restart.bySigterm() ? ", signal = term" : "",
                                     formatReplacement(restart.replacement())
                                             + formatDirectives(restart));
-            case Fault.Restore restore -> ", disk = initial";
+            case Fault.Restore _ -> ", disk = initial";
             case Fault.RollingRestart restarts ->
                     ", order = %s, step = %s, signal = %s, down = %s, gap = %s%s%s"
                             .formatted(
@@ -232,14 +232,14 @@ public final class FaultFormatter {
                             + address.map(text -> ", address = " + text).orElse("");
             case Fault.Drain drain -> ", parallel = " + drain.parallel();
             case Fault.Lookups lookups -> ", takes = " + Quantities.of(lookups.time());
-            case Fault.RollingUpdate update -> "";
-            case Fault.Crash crash -> "";
-            case Fault.Stop stop -> "";
-            case Fault.PowerCut powerCut -> "";
-            case Fault.Pause pause -> "";
-            case Fault.PauseWorker pause -> "";
-            case Fault.ResetLinks reset -> "";
-            case Fault.Hold hold -> "";
+            case Fault.RollingUpdate _ -> "";
+            case Fault.Crash _ -> "";
+            case Fault.Stop _ -> "";
+            case Fault.PowerCut _ -> "";
+            case Fault.Pause _ -> "";
+            case Fault.PauseWorker _ -> "";
+            case Fault.ResetLinks _ -> "";
+            case Fault.Hold _ -> "";
             case Fault.HoldMessages hold ->
                     hold.type().map(type -> ", type = " + type.keyword()).orElse("")
                             + (hold.from() && hold.type().isPresent()
@@ -251,11 +251,11 @@ public final class FaultFormatter {
                                             + ScenarioSection.keyword(hold.connection()))
                             + (hold.count() == 0 ? "" : ", count = " + hold.count());
             case Fault.ReleaseMessages release -> ", count = " + release.count();
-            case Fault.Release release -> "";
-            case Fault.LoseWrites loss -> "";
-            case Fault.FullDisk full -> "";
-            case Fault.FailedSync failed -> "";
-            case Fault.Random random -> "";
+            case Fault.Release _ -> "";
+            case Fault.LoseWrites _ -> "";
+            case Fault.FullDisk _ -> "";
+            case Fault.FailedSync _ -> "";
+            case Fault.Random _ -> "";
         };
     }
 

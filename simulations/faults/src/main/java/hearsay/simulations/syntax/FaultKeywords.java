@@ -67,12 +67,12 @@ public final class FaultKeywords {
 
     private static Map<String, Function<ScenarioSection, Fault>> createParsers() {
         Map<String, Function<ScenarioSection, Fault>> parsers = new LinkedHashMap<>();
-        parsers.put("crash", s -> new Fault.Crash());
-        parsers.put("power-cut", s -> new Fault.PowerCut());
-        parsers.put("stop", s -> new Fault.Stop());
+        parsers.put("crash", _ -> new Fault.Crash());
+        parsers.put("power-cut", _ -> new Fault.PowerCut());
+        parsers.put("stop", _ -> new Fault.Stop());
         parsers.put("restart", FaultKeywords::parseRestart);
         parsers.put("rolling-restart", FaultKeywords::parseRollingRestart);
-        parsers.put("pause", s -> new Fault.Pause());
+        parsers.put("pause", _ -> new Fault.Pause());
         parsers.put(PAUSE_WORKER, s -> new Fault.PauseWorker(s.text(PAUSE_WORKER, "")));
         parsers.put(
                 "clock-jump",
@@ -102,7 +102,7 @@ public final class FaultKeywords {
                 "bandwidth",
                 s -> new Fault.Bandwidth(s.required("bytes", 1L, Quantities::parseBytes)));
         parsers.put("drop", FaultKeywords::parseDrop);
-        parsers.put("reset-links", s -> new Fault.ResetLinks());
+        parsers.put("reset-links", _ -> new Fault.ResetLinks());
         parsers.put("hold", FaultKeywords::parseHold);
         parsers.put(
                 "release",
@@ -115,8 +115,8 @@ public final class FaultKeywords {
         parsers.put(
                 "slow-disk",
                 s -> new Fault.SlowDisk(s.required("sync", Latency.NONE, Latency::parse)));
-        parsers.put("full-disk", s -> new Fault.FullDisk());
-        parsers.put("failed-sync", s -> new Fault.FailedSync());
+        parsers.put("full-disk", _ -> new Fault.FullDisk());
+        parsers.put("failed-sync", _ -> new Fault.FailedSync());
         parsers.put(
                 "unreadable-file",
                 s -> new Fault.UnreadableFile(s.required("file", "dump.rdb", Function.identity())));
@@ -129,7 +129,7 @@ public final class FaultKeywords {
                 s ->
                         new Fault.ManualFailover(
                                 s.enumValue("kind", Fault.ManualFailover.Kind.NORMAL)));
-        parsers.put("lose-writes", s -> new Fault.LoseWrites());
+        parsers.put("lose-writes", _ -> new Fault.LoseWrites());
         parsers.put("reshard", s -> parseReshard(s, MigrationMethod.KEY_BY_KEY));
         parsers.put("move-slots", s -> parseReshard(s, MigrationMethod.AUTO));
         parsers.put(
@@ -149,7 +149,7 @@ public final class FaultKeywords {
         parsers.put(
                 "failed-lookup", s -> new Fault.Lookups(s.duration("takes", Duration.ZERO), true));
         parsers.put("delete-pod", FaultKeywords::parseDeletePod);
-        parsers.put("rolling-update", s -> new Fault.RollingUpdate());
+        parsers.put("rolling-update", _ -> new Fault.RollingUpdate());
         parsers.put("drain", s -> new Fault.Drain(s.integer("parallel", 1)));
         return Collections.unmodifiableMap(parsers);
     }

@@ -30,7 +30,7 @@ public final class FaultPhrase {
             case Fault.Order order ->
                     "the command %s to %s"
                             .formatted(CommandRedactor.ofLine(order.command()), target);
-            case Fault.PauseWorker pause -> "a pause of a worker";
+            case Fault.PauseWorker _ -> "a pause of a worker";
             default ->
                     "the fault %s on %s"
                             .formatted(FaultFormatter.keyword(scheduled.fault()), target);

@@ -46,7 +46,7 @@ public record FaultRequest(
             HoconReader.parseInline(line, "fault")
                     .root()
                     .forEach((key, value) -> values.put(key, String.valueOf(value.unwrapped())));
-        } catch (ConfigException e) {
+        } catch (ConfigException _) {
             throw new InvalidFaultException(
                     "fault",
                     "expected a keyword with its target and options, as in 'pause = master, for = 2s'; quote a value that has a comma or a colon");

@@ -137,7 +137,7 @@ public record FileLine(List<String> words, String file, int number) {
         try (DirectoryStream<Path> matches =
                 Files.newDirectoryStream(pattern.toAbsolutePath().resolveSibling(""), name)) {
             matches.forEach(files::add);
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException | IllegalArgumentException _) {
             // A server also accepts a pattern that matches nothing.
         }
         return files.stream().filter(Files::isRegularFile).sorted().toList();
@@ -181,7 +181,7 @@ public record FileLine(List<String> words, String file, int number) {
     /// Returns why a server of some version refuses this line.
     public Optional<String> findRefusal(ServerVersion version) {
         try {
-            var unused =
+            var _ =
                     RedisConf.read(
                             new CommandLine(
                                     Optional.empty(),
@@ -195,7 +195,7 @@ public record FileLine(List<String> words, String file, int number) {
                     .strip()
                     .lines()
                     .filter(line -> !line.startsWith("("))
-                    .reduce((earlier, later) -> later);
+                    .reduce((_, later) -> later);
         }
     }
 

@@ -84,7 +84,7 @@ public final class HoconLimits {
     /// @throws InvalidScenarioException if it would be larger than a file may be
     public static void requireSmallExpansion(Config config, Config source, String file) {
         if (config.isResolved()) return;
-        var unused = new HoconLimits(source, file).substitutedLength(render(config.root()), 0);
+        var _ = new HoconLimits(source, file).substitutedLength(render(config.root()), 0);
     }
 
     /// Returns the number of characters that replace the substitutions in a text.
@@ -125,9 +125,9 @@ public final class HoconLimits {
             for (String key : ConfigUtil.splitPath(path))
                 if (value instanceof ConfigObject object) value = object.get(key);
             return Optional.ofNullable(value);
-        } catch (ConfigException.NotResolved e) {
+        } catch (ConfigException.NotResolved _) {
             return Optional.ofNullable(value);
-        } catch (ConfigException.BadPath quotedText) {
+        } catch (ConfigException.BadPath _) {
             return Optional.empty();
         }
     }

@@ -62,7 +62,7 @@ public final class HoconReader {
     }
 
     public HoconReader() {
-        this(file -> {}, (text, name) -> {});
+        this(_ -> {}, (_, _) -> {});
     }
 
     /// Parses a value from a command line or a request, which can include nothing.
@@ -220,7 +220,7 @@ public final class HoconReader {
                                 resource,
                                 new Includer(Kind.RESOURCE, resource, "", depth + 1).options())
                         .root();
-            } catch (ConfigException.IO e) {
+            } catch (ConfigException.IO _) {
                 return skip(context, name, reasonIfMissing);
             }
         }

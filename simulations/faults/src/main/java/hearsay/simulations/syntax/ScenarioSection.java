@@ -97,7 +97,7 @@ public final class ScenarioSection {
 
     /// Like [#read], for a single value or a list of them.
     public <T> T readAll(String key, T defaultValue, Function<List<String>, T> parse) {
-        return readWords(key, defaultValue, words -> parse.apply(lines(key)));
+        return readWords(key, defaultValue, _ -> parse.apply(lines(key)));
     }
 
     public <T> T required(String key, T defaultValue, Function<String, T> parse) {
@@ -338,7 +338,7 @@ public final class ScenarioSection {
     public static int integer(String text) {
         try {
             return Quantities.parseDecimal(text).intValueExact();
-        } catch (ArithmeticException e) {
+        } catch (ArithmeticException _) {
             throw new IllegalArgumentException(
                     "'" + text + "' is not a whole number, or too large; expected one as in 3");
         }

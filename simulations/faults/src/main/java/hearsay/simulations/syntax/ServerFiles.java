@@ -61,7 +61,7 @@ public final class ServerFiles {
     private final boolean isCluster;
 
     public ServerFiles(List<Path> files) {
-        this(files, file -> {});
+        this(files, _ -> {});
     }
 
     /// Reads files in turn. One with a `sentinel` line is for the Sentinels.
@@ -210,7 +210,7 @@ public final class ServerFiles {
     private static Optional<FileLine> last(List<FileLine> lines, String names) {
         return lines.stream()
                 .filter(line -> line.name().matches(names))
-                .reduce((earlier, later) -> later);
+                .reduce((_, later) -> later);
     }
 
     public Topology.Kind kind() {

@@ -72,9 +72,9 @@ public final class TextFileReader {
         if (Files.isDirectory(file)) throw new InputException(source, "is a directory, not a file");
         try {
             return Files.newInputStream(file);
-        } catch (NoSuchFileException missing) {
+        } catch (NoSuchFileException _) {
             throw new InputException(source, "there is no such file");
-        } catch (AccessDeniedException denied) {
+        } catch (AccessDeniedException _) {
             throw new InputException(source, "is not readable by this user");
         } catch (IOException e) {
             throw new InputException(source, "cannot be read: " + e.getMessage());

@@ -130,7 +130,7 @@ class RuntimeKindTest {
             Map<List<RuntimeKind>, List<String>> rows, String name, Fault fault) {
         var runtimes =
                 Stream.of(RuntimeKind.values()).filter(runtime -> runtime.supports(fault)).toList();
-        rows.computeIfAbsent(runtimes, key -> new ArrayList<>()).add(name);
+        rows.computeIfAbsent(runtimes, _ -> new ArrayList<>()).add(name);
     }
 
     private static Fault example(String keyword) {

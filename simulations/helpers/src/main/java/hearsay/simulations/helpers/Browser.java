@@ -100,7 +100,7 @@ public final class Browser implements AutoCloseable {
 
     /// Returns the visible text of the first matching element.
     public String text(String css) {
-        var unused = findElement(css);
+        var _ = findElement(css);
         return texts(css).getFirst();
     }
 
@@ -225,7 +225,7 @@ public final class Browser implements AutoCloseable {
             try {
                 action.accept(driver.findElement(location));
                 return;
-            } catch (StaleElementReferenceException e) {
+            } catch (StaleElementReferenceException _) {
                 // The next lookup waits for the new element.
             }
         }

@@ -44,8 +44,7 @@ public final class Eventually {
         return await().atMost(timeout)
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)
-                .pollInterval(
-                        (poll, previous) -> Duration.ofMillis(Math.clamp(10L * poll, 20, 250)))
+                .pollInterval((poll, _) -> Duration.ofMillis(Math.clamp(10L * poll, 20, 250)))
                 .dontCatchUncaughtExceptions()
                 .ignoreExceptions();
     }

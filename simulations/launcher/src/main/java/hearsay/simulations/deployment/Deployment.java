@@ -49,7 +49,7 @@ public final class Deployment {
             byId.put(member.id(), member);
             if (member.isReplica())
                 replicasByMasterId
-                        .computeIfAbsent(member.masterId(), id -> new ArrayList<>())
+                        .computeIfAbsent(member.masterId(), _ -> new ArrayList<>())
                         .add(member);
         }
         for (OpenSlot open : openSlots)
@@ -159,8 +159,7 @@ public final class Deployment {
         for (Member member : members)
             key.apply(member.place())
                     .ifPresent(name ->
-                            groups.computeIfAbsent(name, unusedKey -> new ArrayList<>())
-                                    .add(member));
+                            groups.computeIfAbsent(name, _ -> new ArrayList<>()).add(member));
         return groups;
     }
 

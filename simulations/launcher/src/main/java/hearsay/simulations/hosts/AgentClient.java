@@ -137,7 +137,7 @@ final class AgentClient {
     <R extends JsonSerializable> Optional<R> tryCall(KnownHost host, AgentRequest<R> request) {
         try {
             return Optional.of(call(host.address(), request, PING_TIMEOUT_SECONDS));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }
@@ -157,7 +157,7 @@ final class AgentClient {
         for (long millis = 0;
                 !first.isDone() && millis < timeoutSeconds * 1000L;
                 millis += RETRY_MILLIS) {
-            var unused = request.get().thenAccept(first::complete);
+            var _ = request.get().thenAccept(first::complete);
             await(first);
         }
         return Optional.ofNullable(first.getNow(null));
@@ -166,9 +166,9 @@ final class AgentClient {
     private static <R> Optional<R> await(CompletableFuture<R> reply) {
         try {
             return Optional.of(reply.get(RETRY_MILLIS, TimeUnit.MILLISECONDS));
-        } catch (TimeoutException | ExecutionException e) {
+        } catch (TimeoutException | ExecutionException _) {
             return Optional.empty();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             throw CommandFailedException.interrupted();
         }
     }

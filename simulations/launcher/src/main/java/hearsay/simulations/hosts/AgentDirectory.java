@@ -74,7 +74,7 @@ record AgentDirectory(Path path) {
                             host.address(), MutualTls.of(authority()), HANDSHAKE_TIMEOUT_MILLIS)
                     .close();
             return true;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

@@ -121,7 +121,7 @@ final class AgentNodeService {
             file.seek(offset);
             file.readFully(bytes);
             return bytes;
-        } catch (FileNotFoundException e) {
+        } catch (FileNotFoundException _) {
             return new byte[0];
         }
     }
@@ -146,7 +146,7 @@ final class AgentNodeService {
         for (String path : paths) {
             try {
                 texts.put(path, Files.readString(resolveFile(path)));
-            } catch (NoSuchFileException e) {
+            } catch (NoSuchFileException _) {
                 // The caller sees which files are missing.
             }
         }

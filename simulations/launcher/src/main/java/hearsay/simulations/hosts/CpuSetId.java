@@ -29,7 +29,7 @@ final class CpuSetId {
                             .orElse("");
             String container = Files.readSymbolicLink(PID_NAMESPACE).toString();
             return String.join(" ", Files.readString(BOOT_ID).strip(), container, allowed);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "";
         }
     }

@@ -38,7 +38,7 @@ record DistributedSeedRunner(
     public void run(SeedRange seeds, Consumer<SeedResult> onComplete)
             throws IOException, InterruptedException {
         var journal = CampaignJournal.of(journals, spec);
-        try (Closeable unused = journal.lock()) {
+        try (Closeable _ = journal.lock()) {
             runLocked(seeds, onComplete, journal);
         }
     }
@@ -52,7 +52,7 @@ record DistributedSeedRunner(
                     "No campaign of this scenario and version was interrupted; starting from the first seed.");
         List<EarlierJournal> earlier;
         CampaignProgress progress;
-        try (Connection unused = journal.open(resume)) {
+        try (Connection _ = journal.open(resume)) {
             earlier = resume ? EarlierJournal.findAll(journal, spec) : List.of();
             for (EarlierJournal old : earlier) {
                 bar.printMessage(old.describe());

@@ -267,7 +267,7 @@ final class HostAgent implements Membership.Owner, AutoCloseable {
         termination
                 .copy()
                 .completeOnTimeout(Done.done(), LEAVE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .exceptionally(e -> Done.done())
+                .exceptionally(_ -> Done.done())
                 .join();
     }
 }

@@ -56,7 +56,7 @@ public final class HostExplorer implements Explorer {
                             onComplete,
                             new SeedProgressBar(errors));
             Runnable finish = () -> progress.completion().complete(Done.done());
-            var unused = failure.whenComplete((done, cause) -> finish.run());
+            var _ = failure.whenComplete((_, _) -> finish.run());
             leases.run(ProbeCoordinator.create(exploration::next, progress, finish), progress);
         } catch (ExecutionException e) {
             throw new IllegalStateException(e.getCause());

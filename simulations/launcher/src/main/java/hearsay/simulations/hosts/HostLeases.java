@@ -101,7 +101,7 @@ record HostLeases(AgentDirectory directory, Config overrides, CampaignSpec spec)
             try {
                 progress.completion().get(RENEWAL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
                 return;
-            } catch (TimeoutException stillRunning) {
+            } catch (TimeoutException _) {
                 if (!polling.isDone()) continue;
                 polling = CompletableFuture.runAsync(poll, Thread::startVirtualThread);
             }

@@ -68,7 +68,7 @@ final class JoinHandler implements JoinServer.PeerHandler {
     /// Returns true if the token is not valid. Only the holder of a former token learns why.
     private boolean reject(String secret, JoinConnection peer) throws IOException {
         switch (joinTokens.status(secret)) {
-            case JoinTokens.Valid valid -> {
+            case JoinTokens.Valid _ -> {
                 return false;
             }
             case JoinTokens.Used(var host) ->

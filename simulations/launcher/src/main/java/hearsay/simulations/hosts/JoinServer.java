@@ -51,7 +51,7 @@ final class JoinServer implements AutoCloseable {
                 var socket = (SSLSocket) server.accept();
                 socket.setSoTimeout(IDLE_TIMEOUT_MILLIS);
                 Thread.ofPlatform().daemon().name("joiner").start(() -> handle(socket));
-            } catch (IOException e) {
+            } catch (IOException _) {
                 backOff();
             }
         }
@@ -62,7 +62,7 @@ final class JoinServer implements AutoCloseable {
         try (socket;
                 var connection = JoinConnection.handshake(socket)) {
             handler.handle(connection);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The peer disconnected or did not use TLS, so no reply would reach it.
         } finally {
             leave(socket);
@@ -86,7 +86,7 @@ final class JoinServer implements AutoCloseable {
     private static void closeQuietly(Closeable socket) {
         try {
             socket.close();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The socket is being discarded anyway.
         }
     }
@@ -96,7 +96,7 @@ final class JoinServer implements AutoCloseable {
     private static void backOff() {
         try {
             Thread.sleep(100);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

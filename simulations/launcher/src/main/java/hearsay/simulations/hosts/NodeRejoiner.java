@@ -64,7 +64,7 @@ record NodeRejoiner(Path directory, List<KnownHost> others, AgentClient agentCli
     /// Moves the nodes' directory aside, after stopping any nodes that kept running without their
     /// agent.
     private void archive(PrintWriter out) throws IOException {
-        var unused = ClusterCommandRunner.forDirectory(directory).run(List.of("stop"));
+        var _ = ClusterCommandRunner.forDirectory(directory).run(List.of("stop"));
         int number = 1;
         while (Files.exists(archivePath(number))) number++;
         Files.move(directory, archivePath(number));
@@ -115,7 +115,7 @@ record NodeRejoiner(Path directory, List<KnownHost> others, AgentClient agentCli
             out.println(
                     "Node %s was removed from its cluster while this host was away."
                             .formatted(node.port()));
-            var unused =
+            var _ =
                     ClusterCommandRunner.forDirectory(directory)
                             .run(List.of("drop", "" + node.port()));
             remaining.remove(node);

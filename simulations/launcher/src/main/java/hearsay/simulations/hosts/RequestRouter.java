@@ -47,7 +47,7 @@ final class RequestRouter {
                                     call.target,
                                     call.request,
                                     call.timeoutSeconds);
-            var unused = reply.thenAccept(call.replyTo::tell);
+            var _ = reply.thenAccept(call.replyTo::tell);
             return Behaviors.same();
         });
     }

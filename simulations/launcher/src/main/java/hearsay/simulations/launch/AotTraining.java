@@ -39,7 +39,7 @@ final class AotTraining {
                     .redirectErrorStream(true)
                     .redirectOutput(Path.of(cachePrefix + "-training.log").toFile())
                     .start();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The cache directory is not writable. Hearsay also works without a cache.
             return;
         }
@@ -87,7 +87,7 @@ final class AotTraining {
         try {
             // Stop the process so that it cannot spawn children while we list them.
             Signal.STOP.to(process);
-        } catch (CommandFailedException e) {
+        } catch (CommandFailedException _) {
             // The process has exited, but its children may still be running.
         }
         process.descendants().forEach(processTree::add);

@@ -80,7 +80,7 @@ class ClusterDirectoryOption {
         try {
             FileLock lock = file.tryLock();
             if (lock != null) return lock;
-        } catch (OverlappingFileLockException e) {
+        } catch (OverlappingFileLockException _) {
             // This process already holds the lock, for another action from the web page.
         }
         file.close();
@@ -95,7 +95,7 @@ class ClusterDirectoryOption {
                     directory().resolve(LOCK_FILE),
                     StandardOpenOption.CREATE,
                     StandardOpenOption.WRITE);
-        } catch (FileSystemException e) {
+        } catch (FileSystemException _) {
             throw new CommandFailedException(
                     CommandFailedException.INTERNAL_ERROR,
                     "Cannot write the cluster's files to %s. Change to a writable directory, or give one with --dir."

@@ -160,7 +160,7 @@ final class ClusterLaunch {
     /// them.
     private void createCredentials() {
         try {
-            var unused =
+            var _ =
                     MemberCredentials.loadOrCreate(
                             cluster.directory().resolve(ClusterCertificates.AKKA_AUTHORITY));
         } catch (IOException e) {
@@ -270,7 +270,7 @@ final class ClusterLaunch {
                         StockConfig.canonicalName(directive.getFirst().toLowerCase(Locale.ROOT))
                                 .equals(name))
                 .map(List::getLast)
-                .reduce("", (earlier, later) -> later);
+                .reduce("", (_, later) -> later);
     }
 
     private String describeProcesses() {

@@ -105,7 +105,7 @@ public final class CommandLines {
         if (path.stream().noneMatch(CommandLines::hasMatchedJsonOption)) return runCommand(parsed);
         var report = new JsonReport(command.getOut(), command.getErr());
         command.setOut(report);
-        try (var hook = InterruptHook.open(() -> JsonReport.finish(report))) {
+        try (var _ = InterruptHook.open(() -> JsonReport.finish(report))) {
             int exitCode = runCommand(parsed);
             JsonReport.finish(report);
             return exitCode;

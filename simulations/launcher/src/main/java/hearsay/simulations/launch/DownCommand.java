@@ -147,7 +147,7 @@ public final class DownCommand implements Callable<Integer> {
     }
 
     private List<FaultLedger.UnmatchedFault> findUnmatchedFaults() throws IOException {
-        var unused = cluster.updateFaultLedger();
+        var _ = cluster.updateFaultLedger();
         return new FaultLedger(cluster.directory()).unmatched();
     }
 

@@ -29,7 +29,7 @@ final class DropCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         // Dropping a machine's last node also deletes that machine's cluster state.
         if (cluster.state().members().size() == 1) {
-            var unused =
+            var _ =
                     ClusterCommandRunner.forDirectory(cluster.directory())
                             .run(List.of("down", "--purge", "--yes"));
             return 0;

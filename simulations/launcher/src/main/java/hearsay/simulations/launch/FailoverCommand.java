@@ -243,9 +243,7 @@ public final class FailoverCommand implements Callable<Integer> {
     }
 
     private void order(Fault failover, int port) throws InterruptedException {
-        new Nemesis(
-                        ProcessTestbed.silent(
-                                cluster, ProcessTestbed.Completion.AWAITED, warnings -> {}))
+        new Nemesis(ProcessTestbed.silent(cluster, ProcessTestbed.Completion.AWAITED, _ -> {}))
                 .orderFailover(failover, port);
     }
 }

@@ -114,7 +114,7 @@ public final class FaultCommand implements Callable<Integer> {
         var request = new FaultRequest(action, target, options.values(), duration());
         try {
             // A misspelt fault is reported even if there is no cluster.
-            var unused = request.fault();
+            var _ = request.fault();
             var cluster =
                     scope.cluster()
                             .orElseThrow(() ->
@@ -201,7 +201,7 @@ public final class FaultCommand implements Callable<Integer> {
         try {
             endpoint.call(request);
             return true;
-        } catch (FaultEndpoint.NotRunningException e) {
+        } catch (FaultEndpoint.NotRunningException _) {
             return false;
         } catch (IOException e) {
             throw new CommandFailedException(

@@ -62,7 +62,7 @@ final class FaultInjector {
     void end(Injection injection) throws IOException {
         try (FileLock lock = cluster.lock()) {
             assert lock.isValid();
-            var unused = cluster.updateFaultLedger();
+            var _ = cluster.updateFaultLedger();
             nemesis.end(injection);
         }
     }
@@ -89,7 +89,7 @@ final class FaultInjector {
                 || fault instanceof Fault.RollingRestart)
             target.ports().forEach(testbed::requireOwnProcess);
         if (fault instanceof Fault.Heal) return;
-        var unused = cluster.updateFaultLedger();
+        var _ = cluster.updateFaultLedger();
         ClusterOverview overview = testbed.overview();
         cluster.expectFailover(
                 overview,

@@ -13,9 +13,9 @@ public final class HelpPage {
 
     public static void of(CommandLine root) {
         var sections = root.getHelpSectionMap();
-        sections.put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, help -> "");
-        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, help -> "");
-        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> page());
+        sections.put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, _ -> "");
+        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
+        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> page());
         seeAlso(root, "fault", "pause, resume, restart, partition, loss, delay, proxy");
     }
 
@@ -26,7 +26,7 @@ public final class HelpPage {
         var sections = new HashMap<>(command.getHelpSectionMap());
         sections.put(
                 UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
-                help -> "%nRelated commands: %s%n".formatted(others));
+                _ -> "%nRelated commands: %s%n".formatted(others));
         command.setHelpSectionMap(sections);
     }
 

@@ -32,7 +32,7 @@ final class HostedClusterFiles implements AutoCloseable {
 
     HostedClusterFiles(ClusterPlan plan, Placement placement, boolean overAkka) throws IOException {
         if (overAkka) {
-            var unused =
+            var _ =
                     MemberCredentials.loadOrCreate(
                             stagingPath.resolve(ClusterCertificates.AKKA_AUTHORITY));
         }
@@ -52,7 +52,7 @@ final class HostedClusterFiles implements AutoCloseable {
     /// Creates the certificates that enable TLS on all nodes.
     void createCertificates() {
         List<String> ips = placement.usedMachines().stream().map(Machine::ip).toList();
-        var unused = ClusterCertificates.create(stagingPath, ips, Instant.now());
+        var _ = ClusterCertificates.create(stagingPath, ips, Instant.now());
     }
 
     /// @param extraDirectives directives for every node

@@ -194,7 +194,7 @@ public final class LaunchPlan {
     /// Adds a redis.conf directive for one node.
     public LaunchPlan directive(int port, String name, Object value) {
         directivesByPort
-                .computeIfAbsent(port, key -> new ArrayList<>())
+                .computeIfAbsent(port, _ -> new ArrayList<>())
                 .add(List.of(name, value.toString()));
         return this;
     }
@@ -283,7 +283,7 @@ public final class LaunchPlan {
     static boolean isOverAkka(List<List<String>> directives) {
         return directives.stream()
                 .filter(directive -> directive.getFirst().endsWith("cluster-bus"))
-                .reduce((earlier, later) -> later)
+                .reduce((_, later) -> later)
                 .map(directive -> directive.getLast().equalsIgnoreCase("akka"))
                 .orElse(false);
     }

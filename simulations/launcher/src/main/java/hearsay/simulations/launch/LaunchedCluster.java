@@ -120,7 +120,7 @@ final class LaunchedCluster extends ClusterDirectoryOption {
         try {
             return ClusterOverview.of(
                     view().probeNodes(state), PrimaryProcess.masterPortIn(directory()));
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             throw CommandFailedException.interrupted();
         }
     }
@@ -229,7 +229,7 @@ final class LaunchedCluster extends ClusterDirectoryOption {
         } catch (ErrorReplyException e) {
             throw new CommandFailedException(
                     "The node on port %s replied: %s".formatted(member.port(), e.getMessage()));
-        } catch (IOException ignored) {
+        } catch (IOException _) {
             // The node may be paused. A later command will detect wrong credentials.
         }
     }

@@ -70,7 +70,7 @@ final class LaunchedNetwork implements Network {
                 cuts.removeIf(
                         link -> links.contains(link) && cutCounts.getOrDefault(link, 0) == 1));
         links.forEach(link ->
-                cutCounts.computeIfPresent(link, (key, count) -> count == 1 ? null : count - 1));
+                cutCounts.computeIfPresent(link, (_, count) -> count == 1 ? null : count - 1));
     }
 
     private void changeCuts(Consumer<SortedSet<DirectedLink>> change) {

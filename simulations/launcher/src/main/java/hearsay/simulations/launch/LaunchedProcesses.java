@@ -87,7 +87,7 @@ final class LaunchedProcesses implements Processes {
     void awaitKilled(int port) {
         try {
             if (killed.contains(identityOf(port))) NodeTerminator.kill(testbed.member(port));
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             throw CommandFailedException.interrupted();
         }
     }
@@ -114,7 +114,7 @@ final class LaunchedProcesses implements Processes {
             for (int port : ports) record(port, ProcessCondition.DOWN);
         } catch (IOException e) {
             throw CommandFailedException.ofIo(e);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             throw CommandFailedException.interrupted();
         }
     }
@@ -131,7 +131,7 @@ final class LaunchedProcesses implements Processes {
         }
         try {
             NodeRestarter.restart(cluster, List.of(nodesInProcessOf(port)), START_TIMEOUT_SECONDS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             throw CommandFailedException.interrupted();
         }
     }

@@ -62,7 +62,7 @@ final class LikeOption {
     /// Returns a plan with masters on the first ports and replicas on the following ones, both in
     /// file order.
     ClusterPlan readPlan(int firstPort) {
-        return readPlan(nodeCount -> firstPort);
+        return readPlan(_ -> firstPort);
     }
 
     /// @param firstPortFor returns the first port for a number of nodes

@@ -64,8 +64,7 @@ abstract class LinkConditionCommand implements Callable<Integer> {
                         """
                                 .formatted(ProgramName.NAME));
             var testbed =
-                    ProcessTestbed.silent(
-                            cluster, ProcessTestbed.Completion.AWAITED, warnings -> {});
+                    ProcessTestbed.silent(cluster, ProcessTestbed.Completion.AWAITED, _ -> {});
             for (Target target : targets(state, testbed.ports()))
                 NodeControl.of(testbed)
                         .impair(target, condition(), oneWay && !target.isEverywhere());

@@ -124,12 +124,12 @@ record MultiHostLaunch(
 
     private Map<String, List<String>> forAllMachines(List<String> args) {
         return placement.usedMachines().stream()
-                .collect(Collectors.toMap(Machine::name, any -> args));
+                .collect(Collectors.toMap(Machine::name, _ -> args));
     }
 
     private void stopAll(PrintWriter out) {
         try {
-            var unused =
+            var _ =
                     hosts.agents()
                             .run(
                                     forAllMachines(

@@ -31,13 +31,13 @@ public final class NodeCacheRecorder {
                         Path.of(cache + ".lock"),
                         StandardOpenOption.CREATE,
                         StandardOpenOption.WRITE)) {
-            var unused = lockFile.lock();
+            var _ = lockFile.lock();
             if (!Files.exists(cache) && tryBeginAttempt(cache)) record(cache, overAkka);
         } catch (IOException | CommandFailedException e) {
             System.err.println(
                     "Hearsay warning: nodes start more slowly, because no AOT cache was recorded: "
                             + e.getMessage());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             throw CommandFailedException.interrupted();
         }
     }

@@ -36,7 +36,7 @@ record NodeFiles(
     ///
     /// @param extraDirectives directives for every node
     void writeRedisConf(List<List<String>> extraDirectives) throws IOException {
-        writeRedisConf(node -> extraDirectives);
+        writeRedisConf(_ -> extraDirectives);
     }
 
     void writeRedisConf(Function<PlannedNode, List<List<String>>> extraDirectives)

@@ -57,7 +57,7 @@ public final class NodeReaper {
             Path output = Files.readSymbolicLink(Path.of("/proc/" + process.pid() + "/fd/1"));
             return output.startsWith(directory)
                     && output.equals(new ProcessDirectory(output.resolveSibling("")).log());
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }
@@ -76,7 +76,7 @@ public final class NodeReaper {
                     .join();
         try {
             LocalSystem.deleteRecursively(directory);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // A child that writes a snapshot may still be using the temporary directory.
         }
     }
@@ -88,7 +88,7 @@ public final class NodeReaper {
                                 .forEach(member -> member.process().ifPresent(Signal.KILL::to)));
         try {
             PrivateNetwork.deleteFrom(directory);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The next cluster with a private network removes the leftovers.
         }
     }
@@ -96,7 +96,7 @@ public final class NodeReaper {
     void cancel() {
         try (var pipe = shell.getOutputStream()) {
             pipe.write('\n');
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The shell has already exited.
         }
     }

@@ -115,7 +115,7 @@ final class NodeRestarter {
     static List<List<LaunchedMember>> groupByProcess(List<LaunchedMember> members) {
         Map<Long, List<LaunchedMember>> groups = new LinkedHashMap<>();
         for (LaunchedMember member : members)
-            groups.computeIfAbsent(member.pid(), pid -> new ArrayList<>()).add(member);
+            groups.computeIfAbsent(member.pid(), _ -> new ArrayList<>()).add(member);
         return List.copyOf(groups.values());
     }
 }

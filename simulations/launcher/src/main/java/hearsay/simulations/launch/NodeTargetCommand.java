@@ -47,7 +47,7 @@ abstract class NodeTargetCommand implements Callable<Integer> {
         List<TargetProcess> targets = TargetProcess.of(rows, overview);
         List<Row> affected = targets.stream().flatMap(target -> target.nodes().stream()).toList();
         cluster.expectFailover(overview, affected);
-        var unused = cluster.updateFaultLedger();
+        var _ = cluster.updateFaultLedger();
         Optional<HostedCluster> hostedCluster = cluster.hostedCluster();
         if (hostedCluster.isPresent()) {
             out().println(hostedCluster.get().agents().run(argsByMachine(rows), timeoutSeconds()));
@@ -84,7 +84,7 @@ abstract class NodeTargetCommand implements Callable<Integer> {
         Map<String, List<String>> argsByMachine = new TreeMap<>();
         for (Row row : rows)
             argsByMachine
-                    .computeIfAbsent(row.member().machine(), machine -> new ArrayList<>(baseArgs()))
+                    .computeIfAbsent(row.member().machine(), _ -> new ArrayList<>(baseArgs()))
                     .add(Integer.toString(row.member().port()));
         return argsByMachine;
     }

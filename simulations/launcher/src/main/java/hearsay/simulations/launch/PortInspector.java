@@ -27,7 +27,7 @@ public final class PortInspector {
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(InetAddress.getByName(host), port));
             return true;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }
@@ -54,7 +54,7 @@ public final class PortInspector {
         String program;
         try {
             program = Files.readString(PROC.resolve(process.pid() + "/comm")).strip();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "a process";
         }
         if (!program.equals("java")) return program;
@@ -77,7 +77,7 @@ public final class PortInspector {
                         if (pid.isPresent()) return pid;
                     }
                 }
-            } catch (IOException e) {
+            } catch (IOException _) {
                 return Optional.empty();
             }
         }
@@ -97,7 +97,7 @@ public final class PortInspector {
             for (Path file : files) {
                 if (Files.readSymbolicLink(file).toString().equals(socket)) return true;
             }
-        } catch (IOException | java.nio.file.DirectoryIteratorException e) {
+        } catch (IOException | java.nio.file.DirectoryIteratorException _) {
             // The process belongs to another user or has just exited.
         }
         return false;

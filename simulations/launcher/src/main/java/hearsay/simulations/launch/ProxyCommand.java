@@ -85,7 +85,7 @@ public final class ProxyCommand implements Callable<Integer> {
             new CountDownLatch(1).await();
         } catch (IOException e) {
             throw new CommandFailedException("Cannot start the proxy: " + e.getMessage());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             LocalSystem.removeShutdownHook(exitHook);
             reportUnmatched(faults, out);
             Thread.currentThread().interrupt();

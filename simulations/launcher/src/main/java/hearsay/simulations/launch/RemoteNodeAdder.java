@@ -139,7 +139,7 @@ record RemoteNodeAdder(
     }
 
     private void runRemote(List<String> args, int replyTimeoutSeconds) {
-        var unused = hosts.agents().run(Map.of(machine.name(), args), replyTimeoutSeconds);
+        var _ = hosts.agents().run(Map.of(machine.name(), args), replyTimeoutSeconds);
     }
 
     @Override
@@ -147,7 +147,7 @@ record RemoteNodeAdder(
         try {
             runRemote(List.of("drop", Integer.toString(added.port())), FILE_TIMEOUT_SECONDS);
             hosts.publishNodeList(hosts.fetchMembers());
-        } catch (CommandFailedException e) {
+        } catch (CommandFailedException _) {
             // The machine is gone, which is why the node could not join. `remove` cleans up the
             // entry.
         }

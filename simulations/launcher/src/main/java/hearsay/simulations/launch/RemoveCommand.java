@@ -127,7 +127,7 @@ public final class RemoveCommand extends SlotMoveCommand {
             NodeLink link;
             try {
                 link = connections.link(other);
-            } catch (NodeRequestException e) {
+            } catch (NodeRequestException _) {
                 continue;
             }
             try {

@@ -262,7 +262,7 @@ abstract class SlotMoveCommand implements Callable<Integer> {
                         "Some slots may be half moved: "
                                 + ProgramName.NAME
                                 + " cluster fix finds and repairs them.");
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -50,7 +50,7 @@ public final class TemporaryCluster implements AutoCloseable {
 
     /// Returns the launched processes as the nemesis sees them.
     public ProcessTestbed testbed(ProcessTestbed.Completion completion) {
-        return testbed(completion, warnings -> {});
+        return testbed(completion, _ -> {});
     }
 
     /// @param onWarnings receives a message for each node that does not apply a partition at once.
@@ -68,7 +68,7 @@ public final class TemporaryCluster implements AutoCloseable {
             if (startsJvms) LAUNCH_LOCK.lockInterruptibly();
             new ProcessLauncher(plan, cluster).launch(new LaunchProgress(silent));
             if (startsJvms) AotTraining.begin(silent, plan.isOverAkka());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             throw CommandFailedException.interrupted();
         } catch (IOException e) {
             throw CommandFailedException.ofIo(e);

@@ -320,7 +320,7 @@ public final class TrainCommand implements Callable<Integer> {
     private static void requestFailover(RespConnection node, String... command) throws IOException {
         try {
             node.call(command);
-        } catch (RespConnection.ErrorReplyException e) {
+        } catch (RespConnection.ErrorReplyException _) {
             // The node has just become the master, or its link is down; the caller tries again.
         }
     }
@@ -387,13 +387,13 @@ public final class TrainCommand implements Callable<Integer> {
                 member.process().orElseThrow(() -> new CommandFailedException("The node exited."));
         try (var node = RespConnection.to(member.host(), member.port(), 5_000)) {
             node.call("SHUTDOWN", "NOSAVE", "NOW");
-        } catch (java.io.EOFException e) {
+        } catch (java.io.EOFException _) {
             // SHUTDOWN has no reply; the connection just closes.
         }
         try {
             process.onExit().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (java.util.concurrent.ExecutionException
-                | java.util.concurrent.TimeoutException e) {
+                | java.util.concurrent.TimeoutException _) {
             throw new CommandFailedException("Timed out waiting for the recording.");
         }
     }
@@ -423,7 +423,7 @@ public final class TrainCommand implements Callable<Integer> {
                 // The JVM writes this intermediate file first.
                 Files.deleteIfExists(Path.of(draftOf(cache) + ".config"));
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // Leftovers are in the system's temporary directory.
         }
     }

@@ -367,7 +367,7 @@ public final class UpCommand implements Callable<Integer> {
             return Optional.empty();
         try {
             Path program = ServerExecutable.find(kind).toAbsolutePath();
-            var unused = ServerExecutable.releaseOf(program);
+            var _ = ServerExecutable.releaseOf(program);
             return Optional.of(program);
         } catch (ServerException | IOException e) {
             throw CommandFailedException.usage(
@@ -679,7 +679,7 @@ public final class UpCommand implements Callable<Integer> {
     private void finishLaunch(ClusterOverview overview, PrintWriter out) {
         out.print(overview.table());
         ClusterJson.printAkka(out, overview);
-        var unused = ManagedOptions.printStatus(clusterOption, out);
+        var _ = ManagedOptions.printStatus(clusterOption, out);
         out.println();
         JsonReport.put(out, "directory", clusterOption.directory());
         ClusterJson.putNodes(out, overview);

@@ -141,7 +141,7 @@ final class UpDirectives {
                 .filter(line -> line.getFirst().equals(USER) && line.get(1).equals(user))
                 .flatMap(line -> line.stream().skip(2))
                 .filter(rule -> rule.startsWith(">"))
-                .reduce((first, last) -> last)
+                .reduce((_, last) -> last)
                 .map(rule -> rule.substring(1))
                 .orElseThrow(() ->
                         CommandFailedException.usage(

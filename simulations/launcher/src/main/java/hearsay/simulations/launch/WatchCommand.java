@@ -69,7 +69,7 @@ public final class WatchCommand implements Callable<Integer> {
             JsonReport.put(out, "url", site.address());
             JsonReport.finish(out);
             site.run();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         return 0;

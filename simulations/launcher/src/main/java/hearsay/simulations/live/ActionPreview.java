@@ -45,13 +45,13 @@ record ActionPreview(
                                     : "The remaining keys move, and the target becomes the owner. The source then answers MOVED.");
             case PageAction.AddNode(var master) -> add(master.map(selector::resolveOne));
             case PageAction.RemoveNode(var node) -> describeRemove(selector.resolveOne(node));
-            case PageAction.ControlClients control ->
+            case PageAction.ControlClients _ ->
                     List.of(
                             "Acts on the connections of clients. The page's own are exempt, except for the console.");
-            case PageAction.Rebalance rebalance ->
+            case PageAction.Rebalance _ ->
                     List.of(
                             "Slots move, with their keys, until every master has the same number. The cluster keeps serving.");
-            case PageAction.Fix fix ->
+            case PageAction.Fix _ ->
                     List.of(
                             "Repairs slots that are half moved, or have two owners or none. No key is deleted.");
         };
@@ -60,9 +60,9 @@ record ActionPreview(
     private List<String> describeFault(Fault fault, TargetSelector target, NodeSelector selector) {
         List<Row> rows = selector.resolve(target);
         return switch (fault) {
-            case Fault.Crash crash -> describeKill(rows);
-            case Fault.Pause pause -> describePause(rows);
-            case Fault.Restart restart ->
+            case Fault.Crash _ -> describeKill(rows);
+            case Fault.Pause _ -> describePause(rows);
+            case Fault.Restart _ ->
                     rows.stream().flatMap(row -> describeRestart(row).stream()).distinct().toList();
             case Fault.ManualFailover(var kind) ->
                     describeManualFailover(selector.resolveOne(target), kind);
@@ -71,7 +71,7 @@ record ActionPreview(
                     List.of(
                             "All nodes reach each other again.",
                             "If two masters claim the same slots, the one that was elected later keeps them. The other becomes its replica and loses its unreplicated writes.");
-            case Fault.Heal heal ->
+            case Fault.Heal _ ->
                     List.of(
                             "The process continues where it was paused.",
                             "If another node has replaced it meanwhile, it becomes a replica of that node and loses its unreplicated writes.");

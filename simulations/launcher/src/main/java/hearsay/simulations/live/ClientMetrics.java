@@ -89,7 +89,7 @@ final class ClientMetrics {
                 && until - shardState.failingSinceNanos >= MIN_OUTAGE_NANOS)
             shardState.outages.add(new long[] {shardState.failingSinceNanos, until});
         shardState.failingSinceNanos = -1;
-        NodeMetrics nodeState = nodes.computeIfAbsent(node, any -> new NodeMetrics());
+        NodeMetrics nodeState = nodes.computeIfAbsent(node, _ -> new NodeMetrics());
         if (bucketOf(until) >= nodeState.maxLatencyNanos.length)
             nodeState.maxLatencyNanos =
                     Arrays.copyOf(nodeState.maxLatencyNanos, 2 * (bucketOf(until) + 1));
@@ -111,7 +111,7 @@ final class ClientMetrics {
 
     /// Records the number of client operations that a node has executed since it was last polled.
     synchronized void recordOperations(String node, long count) {
-        NodeMetrics nodeState = nodes.computeIfAbsent(node, any -> new NodeMetrics());
+        NodeMetrics nodeState = nodes.computeIfAbsent(node, _ -> new NodeMetrics());
         int now = bucketOf(nanos.getAsLong());
         nodeState.completed = ensureCapacity(now, nodeState.completed);
         nodeState.completed[now] += (int) Math.min(count, Integer.MAX_VALUE / 2);

@@ -147,7 +147,7 @@ public record FailoverProgress(ClusterOverview overview, Path directory) {
                                         .map(LoggedLine::text)
                                         .filter(isRelevant)
                                         .isPresent())
-                        .reduce((earlier, later) -> later)
+                        .reduce((_, later) -> later)
                         .map(line -> "The log of %s has: %s".formatted(row.member().port(), line));
     }
 

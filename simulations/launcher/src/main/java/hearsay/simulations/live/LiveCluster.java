@@ -286,8 +286,8 @@ final class LiveCluster {
     private static SortedSet<String> findIsolatedNodes(SortedSet<DirectedLink> cuts, int members) {
         Map<Integer, Set<Integer>> unreachablePeers = new TreeMap<>();
         for (DirectedLink cut : cuts) {
-            unreachablePeers.computeIfAbsent(cut.from(), any -> new TreeSet<>()).add(cut.to());
-            unreachablePeers.computeIfAbsent(cut.to(), any -> new TreeSet<>()).add(cut.from());
+            unreachablePeers.computeIfAbsent(cut.from(), _ -> new TreeSet<>()).add(cut.to());
+            unreachablePeers.computeIfAbsent(cut.to(), _ -> new TreeSet<>()).add(cut.from());
         }
         var isolated = new TreeSet<String>();
         var nodes = new TreeSet<String>();

@@ -19,7 +19,7 @@ final class LiveEventParser {
 
     private final Set<InstanceAddress> otherSentinels = new HashSet<>();
     private final SentinelLogParser milestones =
-            new SentinelLogParser(master -> otherSentinels.size() + 1);
+            new SentinelLogParser(_ -> otherSentinels.size() + 1);
 
     EventLogEntry parse(EventLogEntry entry) {
         if (!(entry.content() instanceof LogLine(String text))) return entry;

@@ -62,8 +62,8 @@ public final class LiveSite implements AutoCloseable {
         actionRunner = newActionRunner(session);
         var panel = new ClientFaultPanel(view);
         server
-                .get("/", form -> page())
-                .get("/faults", form -> panel.faults())
+                .get("/", _ -> page())
+                .get("/faults", _ -> panel.faults())
                 .get("/commands", panel::commands)
                 .get("/before", this::preview)
                 .post("/do", this::runAction)
@@ -167,7 +167,7 @@ public final class LiveSite implements AutoCloseable {
                 if (setting.size() == 2)
                     return Durations.formatExactSeconds(
                             Duration.ofMillis(Long.parseLong(setting.get(1))));
-            } catch (IOException e) {
+            } catch (IOException _) {
                 // Try the next node.
             }
         }

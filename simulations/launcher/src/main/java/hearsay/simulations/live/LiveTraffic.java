@@ -62,7 +62,7 @@ final class LiveTraffic {
                 continue;
             String name = Integer.toString(member.port());
             long afterMicros =
-                    lastMicros.computeIfAbsent(member, unused -> startMicros + nowNanos / 1000);
+                    lastMicros.computeIfAbsent(member, _ -> startMicros + nowNanos / 1000);
             try (RespConnection node = member.connect(directory, TIMEOUT_MILLIS)) {
                 for (BusTap.Entry entry :
                         BusTap.parse(node.callForList(BusTap.request(afterMicros)))) {
@@ -70,7 +70,7 @@ final class LiveTraffic {
                     lastMicros.put(member, entry.micros());
                 }
                 seenSinceNanos.putIfAbsent(name, nowNanos);
-            } catch (IOException e) {
+            } catch (IOException _) {
                 // The node has just stopped, or was started without the command.
             }
         }

@@ -89,16 +89,16 @@ final class LogMerger {
 
     private void read(LaunchedMember member) {
         String name = Integer.toString(member.port());
-        LogReader reader = readers.computeIfAbsent(name, any -> newReader(name, member));
+        LogReader reader = readers.computeIfAbsent(name, _ -> newReader(name, member));
         try {
             reader.read();
             missing.remove(name);
-        } catch (UncheckedIOException e) {
+        } catch (UncheckedIOException _) {
             missing.add(name);
         }
         eventLog.names().putAll(reader.eventLog().names());
         List<EventLogEntry> entries = reader.entries();
-        var parser = parsers.computeIfAbsent(name, any -> new LiveEventParser());
+        var parser = parsers.computeIfAbsent(name, _ -> new LiveEventParser());
         for (var entry : entries.subList(consumedCounts.getOrDefault(name, 0), entries.size()))
             pending.add(parser.parse(entry));
         consumedCounts.put(name, entries.size());

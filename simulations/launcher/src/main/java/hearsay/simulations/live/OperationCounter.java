@@ -77,7 +77,7 @@ final class OperationCounter {
     }
 
     private synchronized boolean recordWriteAndCheckDue(LaunchedMember node, boolean isLoad) {
-        ProcessCounters counters = processes.computeIfAbsent(node, any -> new ProcessCounters());
+        ProcessCounters counters = processes.computeIfAbsent(node, _ -> new ProcessCounters());
         if (!isLoad) counters.probeWrites++;
         long now = nanos.getAsLong();
         if (now < counters.lastPollNanos + ClientMetrics.BUCKET_NANOS) return false;
@@ -88,7 +88,7 @@ final class OperationCounter {
     /// Reports the operations since the last poll. Operations before the first poll and resets by
     /// CONFIG RESETSTAT are ignored.
     private synchronized void report(LaunchedMember node, long totalCalls) {
-        ProcessCounters counters = processes.computeIfAbsent(node, any -> new ProcessCounters());
+        ProcessCounters counters = processes.computeIfAbsent(node, _ -> new ProcessCounters());
         long clientOperations = totalCalls - counters.probeWrites;
         if (counters.clientOperations >= 0 && clientOperations > counters.clientOperations)
             metrics.recordOperations(

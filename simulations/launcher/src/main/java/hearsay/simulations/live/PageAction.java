@@ -89,9 +89,9 @@ sealed interface PageAction {
         @Override
         public List<String> args() {
             return switch (fault) {
-                case Fault.Crash crash -> command("kill");
-                case Fault.Pause pause -> command("pause");
-                case Fault.Restart restart -> command("restart");
+                case Fault.Crash _ -> command("kill");
+                case Fault.Pause _ -> command("pause");
+                case Fault.Restart _ -> command("restart");
                 case Fault.Heal(var scope) ->
                         scope == Fault.Heal.What.NETWORK ? List.of("heal") : command("resume");
                 case ManualFailover(var kind) ->
@@ -125,7 +125,7 @@ sealed interface PageAction {
         static ControlClients arm(FormData form) {
             String keyword = form.required("fault");
             Map<String, String> options = options(form, ClientFaultSyntax.allOptions());
-            var unused = ClientFaultSyntax.parse(keyword, options);
+            var _ = ClientFaultSyntax.parse(keyword, options);
             List<String> args = new ArrayList<>(List.of("fault", keyword));
             for (String node : form.values("node"))
                 if (!node.isBlank())

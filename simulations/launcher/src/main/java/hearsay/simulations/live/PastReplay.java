@@ -159,7 +159,7 @@ final class PastReplay {
 
     private void apply(Node node, ClusterLogEvent event) {
         switch (event) {
-            case ClusterLogEvent.ElectionWon won -> promote(node);
+            case ClusterLogEvent.ElectionWon _ -> promote(node);
             case ClusterLogEvent.EpochTaken(long epoch) -> node.epoch = epoch;
             case ClusterLogEvent.EpochBumped(long epoch) -> node.epoch = epoch;
             case ClusterLogEvent.FailCleared cleared ->
@@ -223,7 +223,7 @@ final class PastReplay {
 
     /// A node that has been removed has no lane, so its state is discarded.
     private Node node(String name) {
-        return members.contains(name) ? nodes.computeIfAbsent(name, any -> new Node()) : new Node();
+        return members.contains(name) ? nodes.computeIfAbsent(name, _ -> new Node()) : new Node();
     }
 
     private void publish(long nanos) {

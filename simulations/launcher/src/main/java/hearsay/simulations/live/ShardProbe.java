@@ -96,9 +96,9 @@ final class ShardProbe implements Runnable {
                 if (remainingNanos > 0) TimeUnit.NANOSECONDS.sleep(remainingNanos);
             }
             if (connection != null) connection.call("DEL", key);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-        } catch (IOException ignored) {
+        } catch (IOException _) {
             // The key expires on its own.
         } finally {
             disconnect();
@@ -135,11 +135,11 @@ final class ShardProbe implements Runnable {
             if (String.valueOf(e.getMessage()).startsWith("ASK ")) return;
             recordFailure(sentNanos);
             switchMaster();
-        } catch (IOException noReply) {
+        } catch (IOException _) {
             recordFailure(sentNanos);
             disconnect();
             switchMaster();
-        } catch (NumberFormatException overwritten) {
+        } catch (NumberFormatException _) {
             // Another client has overwritten the key, so its value says nothing about lost writes.
             ackedWrites.clear();
         }

@@ -148,7 +148,7 @@ final class ShardProbes implements AutoCloseable {
         probes.forEach(each -> each.probe.stop());
         try {
             for (Running each : probes) each.thread.join(Duration.ofMillis(CLOSE_TIMEOUT_MILLIS));
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

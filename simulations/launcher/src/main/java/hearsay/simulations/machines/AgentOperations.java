@@ -82,7 +82,7 @@ public final class AgentOperations {
     private Optional<NodeReport> queryStatus(Machine machine, AgentRequest.GetNodes request) {
         try {
             return Optional.of(agents.call(machine.name(), request, STATUS_TIMEOUT_SECONDS));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }
@@ -90,7 +90,7 @@ public final class AgentOperations {
     private static <T> List<T> invokeAll(List<Callable<T>> tasks) {
         try {
             return LaunchedClusterView.invokeAll(tasks);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             throw CommandFailedException.interrupted();
         }
     }

@@ -169,7 +169,7 @@ public final class HostedCluster implements LaunchedClusterView {
     public static Set<String> machinesIn(Path directory) {
         try (Stream<String> lines = Files.lines(directory.resolve(NODE_LIST_FILE))) {
             return lines.map(line -> node(line).machine()).collect(Collectors.toSet());
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Set.of();
         }
     }

@@ -19,7 +19,7 @@ public record NodeDistribution(ClusterOverview overview) {
         return machines.stream()
                 .min(
                         Comparator.comparingLong((Machine machine) -> count(machine, Row::isMaster))
-                                .thenComparingLong(machine -> count(machine, any -> true)))
+                                .thenComparingLong(machine -> count(machine, _ -> true)))
                 .orElseThrow();
     }
 
@@ -35,7 +35,7 @@ public record NodeDistribution(ClusterOverview overview) {
                 .min(
                         Comparator.comparingLong(
                                         (Machine machine) -> count(machine, isReplicaOf(master)))
-                                .thenComparingLong(machine -> count(machine, any -> true)))
+                                .thenComparingLong(machine -> count(machine, _ -> true)))
                 .orElseThrow(() ->
                         new CommandFailedException(
                                 "Only host %s responds, and it runs the master, so the replica would fail together with it. Add another machine."

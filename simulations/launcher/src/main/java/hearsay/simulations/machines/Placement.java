@@ -47,7 +47,7 @@ public final class Placement {
         for (PlannedNode node : plan.nodes()) {
             if (node.masterPort().isEmpty()) continue;
             int master = node.masterPort().get();
-            int[] replicas = siblings.computeIfAbsent(master, any -> new int[machines.size()]);
+            int[] replicas = siblings.computeIfAbsent(master, _ -> new int[machines.size()]);
             int machineIndex =
                     machineForReplica(machineIndexByPort.getOrDefault(master, 0), replicas);
             assign(node.port(), machineIndex);

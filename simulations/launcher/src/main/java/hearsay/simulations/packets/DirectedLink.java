@@ -84,10 +84,10 @@ public record DirectedLink(int from, int to) implements Comparable<DirectedLink>
             SortedSet<DirectedLink> links) {
         Map<Integer, SortedSet<Integer>> others = new LinkedHashMap<>();
         for (DirectedLink direction : links)
-            others.computeIfAbsent(direction.from, from -> new TreeSet<>()).add(direction.to);
+            others.computeIfAbsent(direction.from, _ -> new TreeSet<>()).add(direction.to);
         Map<SortedSet<Integer>, SortedSet<Integer>> sides = new LinkedHashMap<>();
         others.forEach(
-                (node, peers) -> sides.computeIfAbsent(peers, key -> new TreeSet<>()).add(node));
+                (node, peers) -> sides.computeIfAbsent(peers, _ -> new TreeSet<>()).add(node));
         return sides;
     }
 

@@ -73,7 +73,7 @@ public final class Namespaces {
                 Files.newDirectoryStream(NETNS_DIRECTORY, subnet.deviceName() + "-*")) {
             for (Path entry : entries)
                 runIp(List.of("netns", "delete", entry.getFileName().toString()), "");
-        } catch (IOException e) {
+        } catch (IOException _) {
             // No namespace has ever been created on this machine.
         }
     }

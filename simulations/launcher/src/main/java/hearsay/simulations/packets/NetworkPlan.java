@@ -123,7 +123,7 @@ public record NetworkPlan(
         Path file = directory.resolve(FILE_NAME);
         try {
             return Optional.of(parse(Files.readAllLines(file)));
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             return Optional.empty();
         } catch (IOException | IllegalArgumentException e) {
             throw new CommandFailedException(

@@ -40,7 +40,7 @@ public final class NetworkPlanFormatter {
         Map<T, SortedSet<DirectedLink>> groups = new LinkedHashMap<>();
         plan.links()
                 .forEach((link, conditions) ->
-                        groups.computeIfAbsent(classifier.apply(conditions), any -> new TreeSet<>())
+                        groups.computeIfAbsent(classifier.apply(conditions), _ -> new TreeSet<>())
                                 .add(link));
         return groups;
     }

@@ -75,7 +75,7 @@ public final class NetworkPrivileges {
                     .mapToLong(digits -> Long.parseUnsignedLong(digits, 16))
                     .findFirst()
                     .orElse(0);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return 0;
         }
     }

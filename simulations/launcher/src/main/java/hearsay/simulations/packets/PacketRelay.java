@@ -99,7 +99,7 @@ public final class PacketRelay {
         try (client) {
             var text = ByteBuffer.wrap(reloadPlan().getBytes(StandardCharsets.UTF_8));
             while (text.hasRemaining()) client.write(text);
-        } catch (ClosedChannelException | SocketException e) {
+        } catch (ClosedChannelException | SocketException _) {
             // The caller has disconnected.
         }
     }
@@ -170,7 +170,7 @@ public final class PacketRelay {
                 int to = subnet.destination(packet, length, from);
                 if (to != Subnet.NO_HOST) forward(packet, length, from, to);
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The device was removed along with its node.
         }
     }
@@ -204,7 +204,7 @@ public final class PacketRelay {
                 DelayedPacket packet = delayQueue.take();
                 packet.to().write(packet.bytes(), packet.bytes().length);
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -72,7 +72,7 @@ public final class SubnetClaims {
             Files.createDirectories(DIRECTORY);
             Files.createSymbolicLink(link(subnet), clusterDirectory);
             return true;
-        } catch (FileAlreadyExistsException taken) {
+        } catch (FileAlreadyExistsException _) {
             return owner(subnet).equals(clusterDirectory);
         } catch (IOException e) {
             throw CommandFailedException.cannotWrite(DIRECTORY, e);
@@ -82,7 +82,7 @@ public final class SubnetClaims {
     private static Path owner(Subnet subnet) {
         try {
             return Files.readSymbolicLink(link(subnet));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Path.of("");
         }
     }
@@ -97,7 +97,7 @@ public final class SubnetClaims {
                     Files.getLastModifiedTime(link, LinkOption.NOFOLLOW_LINKS).toInstant();
             if (isUsed(subnet) || createdAt.isAfter(Instant.now().minus(GRACE_PERIOD))) return;
             PacketRelay.requestReload(socketPath(subnet));
-        } catch (IOException noRelay) {
+        } catch (IOException _) {
             // There is no relay to stop.
         }
         Namespaces.deleteAll(subnet);
@@ -113,7 +113,7 @@ public final class SubnetClaims {
             return NetworkPlan.read(owner(subnet))
                     .filter(plan -> plan.subnet().equals(subnet))
                     .isPresent();
-        } catch (CommandFailedException e) {
+        } catch (CommandFailedException _) {
             return true;
         }
     }
@@ -126,7 +126,7 @@ public final class SubnetClaims {
             return lines.stream()
                     .skip(1)
                     .anyMatch(line -> routeOverlaps(subnet, line.split("\\s+", -1)));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

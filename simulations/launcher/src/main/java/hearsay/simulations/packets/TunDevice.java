@@ -65,7 +65,7 @@ final class TunDevice implements AutoCloseable {
     void write(byte[] packet, int length) {
         try {
             file.write(packet, 0, length);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // If the device is gone, its reader thread notices and exits.
         }
     }
@@ -89,7 +89,7 @@ final class TunDevice implements AutoCloseable {
     private static Optional<Path> target(Path link) {
         try {
             return Optional.of(Files.readSymbolicLink(link));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }

@@ -28,7 +28,7 @@ public final class AccessFile {
             List<String> lines = Files.readAllLines(file);
             if (lines.size() != 2) throw new IOException("not two lines");
             return Optional.of(new NodeAccess(lines.getFirst(), lines.getLast(), Optional.empty()));
-        } catch (NoSuchFileException absent) {
+        } catch (NoSuchFileException _) {
             return Optional.empty();
         } catch (IOException e) {
             throw new CommandFailedException("Cannot read " + file + ": " + e.getMessage());

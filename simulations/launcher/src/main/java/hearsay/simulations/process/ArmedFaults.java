@@ -29,7 +29,7 @@ public record ArmedFaults(List<ClientFaults.Status> faults, List<String> warning
             try {
                 for (var fault : FaultControl.parseList(endpoint.call(FaultControl.listRequest())))
                     faults.merge(fault.id(), locate(fault, endpoint), ArmedFaults::sum);
-            } catch (FaultEndpoint.NotRunningException e) {
+            } catch (FaultEndpoint.NotRunningException _) {
                 // Its faults have ended with its process.
             } catch (IOException e) {
                 warnings.add("Cannot list the faults of " + endpoint.describe(e));

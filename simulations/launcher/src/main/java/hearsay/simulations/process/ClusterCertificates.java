@@ -211,7 +211,7 @@ public final class ClusterCertificates {
             hosts.add(InetAddress.getLocalHost().getHostName());
             for (InetAddress address : localAddresses())
                 hosts.add(address.getHostAddress().replaceFirst("%.*", ""));
-        } catch (IOException e) {
+        } catch (IOException _) {
             // Other machines then cannot verify the host name and must rely on the CA alone.
         }
         return hosts;

@@ -152,7 +152,7 @@ public final class ClusterFormation implements AutoCloseable {
                     long knownCount = nodes.stream().filter(ClusterNodesLine::isKnown).count();
                     if (knownCount < members.size()) {
                         long now = nanoTime.getAsLong();
-                        if (now - waitingSinceNanos.computeIfAbsent(member, m -> now)
+                        if (now - waitingSinceNanos.computeIfAbsent(member, _ -> now)
                                 > MEET_RETRY_NANOS) {
                             waitingSinceNanos.put(member, now);
                             firstUnknown(nodes).ifPresent(other -> meet(member, other));

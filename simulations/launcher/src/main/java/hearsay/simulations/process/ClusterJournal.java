@@ -91,7 +91,7 @@ public record ClusterJournal(Path directory) {
                     lines.stream().map(line -> now + " " + line.strip()).toList(),
                     StandardOpenOption.CREATE,
                     StandardOpenOption.APPEND);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The page then shows only what the logs have.
         }
     }
@@ -102,7 +102,7 @@ public record ClusterJournal(Path directory) {
                     .stream()
                     .flatMap(line -> parse(List.of(line.strip().split(" ", -1))).stream())
                     .toList();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return List.of();
         }
     }
@@ -133,7 +133,7 @@ public record ClusterJournal(Path directory) {
                                                         .toList())));
                 default -> Optional.empty();
             };
-        } catch (IllegalArgumentException | IndexOutOfBoundsException damaged) {
+        } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
             return Optional.empty();
         }
     }

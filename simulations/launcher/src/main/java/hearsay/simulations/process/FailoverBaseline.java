@@ -29,7 +29,7 @@ public final class FailoverBaseline {
                     Files.readAllLines(directory.resolve(FILE_NAME)).stream()
                             .map(Integer::valueOf)
                             .collect(Collectors.toCollection(TreeSet::new)));
-        } catch (IOException | NumberFormatException e) {
+        } catch (IOException | NumberFormatException _) {
             return Optional.empty();
         }
     }

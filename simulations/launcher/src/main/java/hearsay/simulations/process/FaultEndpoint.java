@@ -65,7 +65,7 @@ public record FaultEndpoint(int port, boolean isProxy, Connector connector) {
         for (FaultEndpoint endpoint : endpoints) {
             try {
                 endpoint.call(request);
-            } catch (NotRunningException e) {
+            } catch (NotRunningException _) {
                 // It will start without faults and without a log.
             } catch (IOException e) {
                 failures.add("Cannot reconfigure " + endpoint.describe(e));

@@ -49,7 +49,7 @@ public final class FaultLedger {
 
     /// Marks a fault that could not be armed, so that it is not reported.
     public void discard(long id) throws IOException {
-        var unused = edit(lines -> mark(lines, id, "discarded"));
+        var _ = edit(lines -> mark(lines, id, "discarded"));
     }
 
     /// Queries the nodes' faults, and records those that have been applied. If no fault has ever
@@ -61,7 +61,7 @@ public final class FaultLedger {
                 unmatched().stream().map(UnmatchedFault::id).collect(Collectors.toSet());
         for (ClientFaults.Status fault : armed.faults()) {
             if (fault.applied() == 0 || !unmatched.contains(fault.id())) continue;
-            var unused = edit(lines -> mark(lines, fault.id(), APPLIED));
+            var _ = edit(lines -> mark(lines, fault.id(), APPLIED));
         }
         return armed;
     }
@@ -107,7 +107,7 @@ public final class FaultLedger {
     private List<String> read() throws IOException {
         try {
             return Files.readAllLines(file());
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             return List.of();
         }
     }

@@ -25,7 +25,7 @@ public final class LaunchRegistry {
             Files.createDirectories(home());
             if (!Files.exists(entryOf(directory))) Files.writeString(entryOf(directory), "");
             StateFile.read(directory).ifPresent(state -> update(directory, state));
-        } catch (IOException e) {
+        } catch (IOException _) {
             // A launch works without its copy, also if the home directory is read-only.
         }
     }
@@ -39,7 +39,7 @@ public final class LaunchRegistry {
     }
 
     public static void remove(Path directory) {
-        var unused = entryOf(directory).toFile().delete();
+        var _ = entryOf(directory).toFile().delete();
     }
 
     /// Returns the nodes that were launched in a directory, and that still run.
@@ -63,7 +63,7 @@ public final class LaunchRegistry {
                     .map(lines -> Path.of(URI.create(lines.getFirst())))
                     .sorted()
                     .toList();
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException | IllegalArgumentException _) {
             return List.of();
         }
     }
@@ -73,7 +73,7 @@ public final class LaunchRegistry {
             return StateFile.parse(entry.stream().skip(1).toList()).members().stream()
                     .filter(member -> member.process().isPresent())
                     .toList();
-        } catch (IllegalArgumentException notYetWritten) {
+        } catch (IllegalArgumentException _) {
             return List.of();
         }
     }
@@ -81,7 +81,7 @@ public final class LaunchRegistry {
     private static List<String> read(Path entry) {
         try {
             return Files.readAllLines(entry);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return List.of();
         }
     }

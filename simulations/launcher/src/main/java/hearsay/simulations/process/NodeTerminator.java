@@ -82,7 +82,7 @@ public final class NodeTerminator {
 
     /// Stops a node whose JVM keeps running, so only its closed port shows that it has stopped.
     private void stopInSharedJvm(LaunchedMember member) throws InterruptedException {
-        var unused = sendShutdown(member);
+        var _ = sendShutdown(member);
         long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         while (isListening(member)) {
             if (System.nanoTime() > deadlineNanos)
@@ -96,7 +96,7 @@ public final class NodeTerminator {
     static boolean isListening(LaunchedMember member) {
         try (var connection = new Socket(member.host(), member.port())) {
             return connection.isConnected();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }
@@ -123,13 +123,13 @@ public final class NodeTerminator {
             // NOW: do not wait for replicas, which are stopping too.
             node.call("SHUTDOWN", "NOSAVE", "NOW");
             return true;
-        } catch (EOFException e) {
+        } catch (EOFException _) {
             // A successful SHUTDOWN closes the connection without a reply.
             return true;
         } catch (ErrorReplyException e) {
             out.println("Node %s refused SHUTDOWN: %s".formatted(member.port(), e.getMessage()));
             return false;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

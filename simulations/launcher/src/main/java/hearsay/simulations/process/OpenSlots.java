@@ -47,7 +47,7 @@ public record OpenSlots(SlotSet slots, int from, int to, boolean isOpenOnBoth) {
         reports.forEach((move, count) ->
                 groups.computeIfAbsent(
                                 new Group(move.from, move.to, count == 2),
-                                group -> new SlotSet.Builder())
+                                _ -> new SlotSet.Builder())
                         .add(move.slot));
         List<OpenSlots> open = new ArrayList<>();
         groups.forEach((group, slots) ->

@@ -30,7 +30,7 @@ record PathRelocation(String from, String to) {
                 .map(PathRelocation::tokenize)
                 .filter(tokens -> tokens.size() == 2 && tokens.getFirst().equals("pidfile"))
                 .map(tokens -> tokens.getLast().replaceFirst("/[^/]*$", ""))
-                .reduce((earlier, later) -> later)
+                .reduce((_, later) -> later)
                 .filter(recordedPath ->
                         recordedPath.endsWith(name) && !recordedPath.equals(currentPath))
                 .map(recordedPath ->

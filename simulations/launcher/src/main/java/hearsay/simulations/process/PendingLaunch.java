@@ -74,7 +74,7 @@ public final class PendingLaunch {
             Files.deleteIfExists(new PrimaryFiles(directory).settingsFile());
             Files.deleteIfExists(new PrimaryFiles(directory).stateFile());
             Files.deleteIfExists(new PrimaryFiles(directory).pidFile());
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The next `up` reports that nothing is running any more.
         }
     }
@@ -159,7 +159,7 @@ public final class PendingLaunch {
     public static boolean protectsBus(Path directory) {
         try {
             return BusProtection.isKnownTo(PreloadedProgram.find(serverProgram(directory)).path());
-        } catch (IOException | ServerException e) {
+        } catch (IOException | ServerException _) {
             return false; // The start reports a missing program.
         }
     }

@@ -117,7 +117,7 @@ public record PrimaryFiles(Path directory) {
     static <T> Optional<T> read(Path file, Function<List<String>, T> parser) {
         try {
             return Optional.of(parser.apply(Files.readAllLines(file)));
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             return Optional.empty();
         } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new CommandFailedException(

@@ -44,7 +44,7 @@ public final class PrivateNetwork {
     /// Returns the network of the cluster in this directory; empty if its nodes use the host
     /// network.
     public static Optional<PrivateNetwork> of(Path directory) {
-        return NetworkPlan.read(directory).map(plan -> new PrivateNetwork(directory));
+        return NetworkPlan.read(directory).map(_ -> new PrivateNetwork(directory));
     }
 
     /// Deletes the network of the cluster in this directory, if it has one.
@@ -137,7 +137,7 @@ public final class PrivateNetwork {
         updatePlan(plan -> {
             SortedMap<DirectedLink, PacketConditions> conditionsByLink =
                     new TreeMap<>(plan.links());
-            conditionsByLink.replaceAll((link, value) -> value.withCut(false));
+            conditionsByLink.replaceAll((_, value) -> value.withCut(false));
             for (DirectedLink link : cuts)
                 conditionsByLink.put(link, plan.conditionsOf(link).withCut(true));
             return plan.with(conditionsByLink);
@@ -195,7 +195,7 @@ public final class PrivateNetwork {
         while (true) {
             try {
                 return PacketRelay.requestReload(socket);
-            } catch (IOException e) {
+            } catch (IOException _) {
                 if (relay.handle().isEmpty() || System.nanoTime() - deadlineNanos > 0)
                     throw new CommandFailedException(
                             "The relay between the nodes is not running. See its log, %s."
@@ -208,7 +208,7 @@ public final class PrivateNetwork {
     private static void sleepBriefly() {
         try {
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             throw CommandFailedException.interrupted();
         }
     }

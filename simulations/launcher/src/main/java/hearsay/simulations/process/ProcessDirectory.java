@@ -178,8 +178,8 @@ public record ProcessDirectory(Path path) {
                     .filter(line -> line.startsWith(name + " "))
                     .map(line -> ConfigTokenizer.split(line.substring(name.length())))
                     .filter(Objects::nonNull)
-                    .reduce(List.of(), (earlier, later) -> later);
-        } catch (IOException e) {
+                    .reduce(List.of(), (_, later) -> later);
+        } catch (IOException _) {
             return List.of();
         }
     }
@@ -229,7 +229,7 @@ public record ProcessDirectory(Path path) {
     List<ClusterNodesLine> readNodesConf() {
         try {
             return ClusterNodesLine.parseAll(Files.readString(path.resolve("nodes.conf")));
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException | IllegalArgumentException _) {
             return List.of();
         }
     }
@@ -249,7 +249,7 @@ public record ProcessDirectory(Path path) {
     public List<String> recentLog() {
         try {
             return readLog(Math.max(0, logSize() - RECENT_LOG_BYTES));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return List.of();
         }
     }
@@ -274,7 +274,7 @@ public record ProcessDirectory(Path path) {
     public long logSize() {
         try {
             return Files.size(log());
-        } catch (IOException e) {
+        } catch (IOException _) {
             return 0;
         }
     }

@@ -122,7 +122,7 @@ public class ProcessOperator implements Operator {
         if (member(port).process().filter(Signal::isStopped).isPresent()) return Optional.empty();
         try (var node = connect(port)) {
             return Optional.of(node.call("INFO", section));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }
@@ -142,7 +142,7 @@ public class ProcessOperator implements Operator {
             primary.failover(
                     oldConnections.orElse(primary.settings().oldConnections()),
                     FAILOVER_TIMEOUT_SECONDS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             throw CommandFailedException.interrupted();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -129,7 +129,7 @@ public record SentinelProcesses(
             return IntStream.range(0, nodes.masters())
                     .allMatch(index ->
                             SentinelStatus.of(info, index).filter(this::isComplete).isPresent());
-        } catch (IOException notReady) {
+        } catch (IOException _) {
             return false;
         }
     }

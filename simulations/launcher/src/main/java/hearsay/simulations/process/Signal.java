@@ -63,7 +63,7 @@ public enum Signal {
     private static boolean hasActiveThread(ProcessHandle process) {
         try (var threads = Files.list(directoryOf(process).resolve("task"))) {
             return threads.anyMatch(Signal::isActive);
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException | UncheckedIOException _) {
             return false;
         }
     }
@@ -73,7 +73,7 @@ public enum Signal {
         try {
             char state = stateOf(thread);
             return state == 'R' || state == 'S' || state == 'D';
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }
@@ -85,7 +85,7 @@ public enum Signal {
             if (Files.exists(directory)) return stateOf(directory) == 'T';
             String state = run("ps", "-o", "state=", "-p", Long.toString(process.pid()));
             return state.strip().startsWith("T");
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         } catch (CommandFailedException e) {
             // ps fails for a process that has just exited.

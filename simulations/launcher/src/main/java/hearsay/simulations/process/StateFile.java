@@ -35,7 +35,7 @@ public record StateFile(
         Path file = directory.resolve(FILE_NAME);
         try {
             return Optional.of(parse(Files.readAllLines(file)));
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             return Optional.empty();
         } catch (IOException | IllegalArgumentException e) {
             throw new CommandFailedException(

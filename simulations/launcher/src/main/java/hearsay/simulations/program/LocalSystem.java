@@ -46,7 +46,7 @@ public final class LocalSystem {
         } catch (IOException e) {
             throw new CommandFailedException(
                     "Cannot run " + command.getFirst() + ": " + e.getMessage());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             throw CommandFailedException.interrupted();
         }
     }
@@ -73,7 +73,7 @@ public final class LocalSystem {
     public static void removeShutdownHook(Thread hook) {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException shuttingDown) {
+        } catch (IllegalStateException _) {
             // The hook does the cleanup.
         }
     }

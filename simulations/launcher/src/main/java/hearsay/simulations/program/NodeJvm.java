@@ -89,7 +89,7 @@ public final class NodeJvm {
             return AKKA_DIRECTIVE
                     .matcher(Files.readString(configuration, StandardCharsets.ISO_8859_1))
                     .find();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The node reports an unreadable file itself.
             return false;
         }

@@ -58,7 +58,7 @@ public record ProcessIdentity(long pid, long startedMillis, String bootAndTicks)
         return ProcessHandle.of(pid)
                 .filter(this::isSameProcess)
                 .filter(ProcessHandle::isAlive)
-                .filter(process -> !hasExited());
+                .filter(_ -> !hasExited());
     }
 
     private boolean isSameProcess(ProcessHandle process) {
@@ -76,7 +76,7 @@ public record ProcessIdentity(long pid, long startedMillis, String bootAndTicks)
         try {
             String state = readStatFields(pid).getFirst();
             return state.equals("Z") || state.equals("X");
-        } catch (IOException e) {
+        } catch (IOException _) {
             return HAS_PROC;
         }
     }
@@ -85,7 +85,7 @@ public record ProcessIdentity(long pid, long startedMillis, String bootAndTicks)
         try {
             String ticks = readStatFields(pid).get(START_TICKS_FIELD);
             return Files.readAllLines(BOOT_ID).getFirst() + "+" + ticks;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "";
         }
     }

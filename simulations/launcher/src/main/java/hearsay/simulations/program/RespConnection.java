@@ -270,7 +270,7 @@ public final class RespConnection implements AutoCloseable {
     public void close() {
         try {
             transport.close();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The socket is unusable either way.
         }
     }

@@ -68,7 +68,7 @@ public final class ServerCommandTable {
                                         .collect(Collectors.joining(" "))
                                         .toUpperCase(Locale.ROOT),
                                 "",
-                                call -> {
+                                _ -> {
                                     throw new IllegalStateException("a proxy executes no command");
                                 })
                         .withKeyFinder((request, visitor) ->

@@ -126,7 +126,7 @@ public final class StandaloneNodeProcess implements AutoCloseable {
         LocalSystem.removeShutdownHook(shutdownHook);
         try {
             LocalSystem.deleteRecursively(directory);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The system cleans up temporary directories too.
         }
     }

@@ -55,7 +55,7 @@ public record TlsFiles(
     private static String read(Path file) {
         try {
             return Files.readString(file, StandardCharsets.ISO_8859_1);
-        } catch (IOException e) {
+        } catch (IOException _) {
             throw new CommandFailedException("Cannot read " + file + ".");
         }
     }

@@ -37,8 +37,7 @@ public record Diagnosis(List<String> findings, List<RepairStep> steps, long stra
         for (SlotState slotState : SlotState.needingRepair(topology, keys)) {
             String smallest = smallestMaster(sizes);
             if (slotState.claimants().isEmpty()) sizes.merge(smallest, 1, Integer::sum);
-            grouped.computeIfAbsent(
-                            describe(slotState, topology), description -> new SlotSet.Builder())
+            grouped.computeIfAbsent(describe(slotState, topology), _ -> new SlotSet.Builder())
                     .add(slotState.slot());
             List<RepairStep> repair = RepairPlanner.of(slotState, topology, smallest);
             steps.addAll(repair);

@@ -95,7 +95,7 @@ public record CampaignJournal(Path path) {
         boolean isLocked = false;
         try {
             isLocked = channel.tryLock() != null;
-        } catch (OverlappingFileLockException heldByThisProcess) {
+        } catch (OverlappingFileLockException _) {
             throw stillRunning();
         } finally {
             if (!isLocked) channel.close();

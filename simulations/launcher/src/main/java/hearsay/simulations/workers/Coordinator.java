@@ -90,7 +90,7 @@ public final class Coordinator
     private int cursor;
 
     public static Behavior<Command> create(SeedRange range, Listener listener) {
-        return Behaviors.setup(context -> new Coordinator(range, listener));
+        return Behaviors.setup(_ -> new Coordinator(range, listener));
     }
 
     private Coordinator(SeedRange range, Listener listener) {
@@ -144,7 +144,7 @@ public final class Coordinator
         return Effect()
                 .persist(new SeedsCompleted(fresh))
                 .thenRun(() -> listener.onResults(submit.host, fresh))
-                .thenReply(submit.replyTo, updated -> Done.done());
+                .thenReply(submit.replyTo, _ -> Done.done());
     }
 
     private boolean isMissing(State state, SeedResult result) {
@@ -180,10 +180,10 @@ public final class Coordinator
                         })
                 .onSignal(
                         RecoveryFailed.class,
-                        (state, signal) -> listener.onJournalFailure(signal.failure()))
+                        (_, signal) -> listener.onJournalFailure(signal.failure()))
                 .onSignal(
                         PreRestart.instance(),
-                        state -> listener.onJournalFailure(new IOException("a write has failed")))
+                        _ -> listener.onJournalFailure(new IOException("a write has failed")))
                 .build();
     }
 }

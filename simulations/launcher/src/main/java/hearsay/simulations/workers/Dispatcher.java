@@ -83,8 +83,7 @@ final class Dispatcher {
                             coordinator,
                             TIMEOUT,
                             Coordinator.Pull::new,
-                            (reply, timeout) ->
-                                    reply == null ? command : new Pulled(request, reply));
+                            (reply, _) -> reply == null ? command : new Pulled(request, reply));
             case Pulled(var request, var work) ->
                     request.sendNextTo()
                             .tell(new WorkItem(work.seeds(), work.probeText(), context.getSelf()));

@@ -62,7 +62,7 @@ public final class EarlierJournal {
         try {
             if (file.toString().endsWith(".seeds")) readSeedsFile();
             else readDatabase();
-        } catch (IOException | SQLException e) {
+        } catch (IOException | SQLException _) {
             isUnreadable = true;
         }
     }
@@ -95,7 +95,7 @@ public final class EarlierJournal {
     private void readSeedsFile() throws IOException {
         try (var in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
             while (true) readEntry(new DataInputStream(new ByteArrayInputStream(readBytes(in))));
-        } catch (EOFException e) {
+        } catch (EOFException _) {
             // The end of the file, or an entry that is cut off or damaged.
         }
     }

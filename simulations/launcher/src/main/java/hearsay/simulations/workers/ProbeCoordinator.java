@@ -31,7 +31,7 @@ public final class ProbeCoordinator {
     /// @param onFinished runs when there are no more probes and each has a result
     public static Behavior<Coordinator.Command> create(
             Supplier<Optional<Probe>> probes, Coordinator.Listener listener, Runnable onFinished) {
-        return Behaviors.setup(context -> {
+        return Behaviors.setup(_ -> {
             var coordinator = new ProbeCoordinator(probes, listener, onFinished);
             return Behaviors.receiveMessage(command -> {
                 coordinator.on(command);

@@ -72,8 +72,7 @@ final class SeedWorker {
                                 delivery.message().replyTo(),
                                 Dispatcher.TIMEOUT,
                                 replyTo -> new Dispatcher.Submit(host, results, replyTo),
-                                (done, timeout) ->
-                                        done == null ? new NotStored() : new Stored(delivery));
+                                (done, _) -> done == null ? new NotStored() : new Stored(delivery));
                 case Stored(var delivery) ->
                         delivery.confirmTo().tell(ConsumerController.confirmed());
                 case NotStored() -> throw new IllegalStateException("the results were not stored");

@@ -57,7 +57,7 @@ public final class SeedsCommand implements Callable<Integer> {
             reply(new Started(simulator.threads().toCompletableFuture().join()));
             while (input.nextToken() != null) {
                 var request = input.readValueAs(Request.class);
-                var unused =
+                var _ =
                         simulator
                                 .run(request.seeds, request.probeText)
                                 .<Reply>thenApply(results -> new Finished(request.id, results))

@@ -52,7 +52,7 @@ final class WorkerPool {
                     .onMessage(Failed.class, failed -> fail(host, failed.cause, dispatcher))
                     .onSignal(
                             PostStop.class,
-                            signal -> {
+                            _ -> {
                                 simulator.close();
                                 return Behaviors.same();
                             })

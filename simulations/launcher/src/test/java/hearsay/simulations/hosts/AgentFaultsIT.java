@@ -250,7 +250,7 @@ class AgentFaultsIT {
         @Override
         public CompletionStage<List<SeedResult>> run(List<Long> seeds, String probeText) {
             return gates.get((int) (Collections.max(seeds) / SEEDS_PER_STEP))
-                    .thenCompose(open -> simulate(seeds));
+                    .thenCompose(_ -> simulate(seeds));
         }
 
         private CompletionStage<List<SeedResult>> simulate(List<Long> seeds) {
@@ -258,7 +258,7 @@ class AgentFaultsIT {
             if (cached != null) return CompletableFuture.completedStage(cached);
             return simulator
                     .run(seeds, null)
-                    .thenApply(results -> CACHE.merge(seeds, results, (first, second) -> first));
+                    .thenApply(results -> CACHE.merge(seeds, results, (first, _) -> first));
         }
 
         @Override

@@ -23,7 +23,7 @@ class CampaignProgressTest {
     private final CampaignProgress progress =
             new CampaignProgress(
                     new SeedRange(1, 9),
-                    result -> {},
+                    _ -> {},
                     new SeedProgressBar("", 9, new PrintWriter(messages, true)));
 
     @Test

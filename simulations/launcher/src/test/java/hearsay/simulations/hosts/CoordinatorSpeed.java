@@ -43,9 +43,7 @@ public final class CoordinatorSpeed {
         }
         try (var group =
                 new TestGroup(
-                        Path.of(args[0]),
-                        ConfigFactory.empty(),
-                        spec -> new EmptySimulator(sample))) {
+                        Path.of(args[0]), ConfigFactory.empty(), _ -> new EmptySimulator(sample))) {
             group.found();
             group.add();
             group.add();
@@ -53,9 +51,7 @@ public final class CoordinatorSpeed {
                     new SeedProgressBar(
                             "", seeds.count(), new PrintWriter(System.err, true, UTF_8));
             long startNanos = System.nanoTime();
-            group.machines()
-                    .createRunner(TestGroup.SCENARIO, 1, false, bar)
-                    .run(seeds, result -> {});
+            group.machines().createRunner(TestGroup.SCENARIO, 1, false, bar).run(seeds, _ -> {});
             double seconds = (System.nanoTime() - startNanos) / 1e9;
             System.out.printf(
                     Locale.ROOT,

@@ -143,7 +143,7 @@ class DistributedCampaignIT {
         var journal = CampaignJournal.of(group.journals(), CampaignSpec.of(TestGroup.SCENARIO, 1));
         var remote = Optional.of(new RemoteCampaignOptions(group.machines(), false));
 
-        try (var unused = journal.lock()) {
+        try (var _ = journal.lock()) {
             Files.writeString(journal.file(), "results");
             assertThatThrownBy(() -> TestGroup.report(SEEDS, remote, Optional.empty(), messages))
                     .isInstanceOf(CommandFailedException.class)
@@ -251,9 +251,7 @@ class DistributedCampaignIT {
             var range = new SeedRange(1, 9);
             var progress =
                     new CampaignProgress(
-                            range,
-                            result -> {},
-                            new SeedProgressBar("", 0, new PrintWriter(messages)));
+                            range, _ -> {}, new SeedProgressBar("", 0, new PrintWriter(messages)));
             var results =
                     simulator
                             .run(LongStream.of(seeds).boxed().toList(), null)

@@ -181,7 +181,7 @@ final class TestGroup implements AutoCloseable {
                         new TerminalRunner(
                                 1, remote, Optional.empty(), new PrintWriter(messages, true)),
                         files,
-                        results -> {});
+                        _ -> {});
         return out.toString()
                 .replaceFirst(" runs in .* per second", "")
                 .replaceFirst("written to .*", "");

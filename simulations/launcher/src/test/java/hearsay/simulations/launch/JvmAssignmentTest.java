@@ -98,7 +98,7 @@ class JvmAssignmentTest {
         var generator =
                 new JvmAssignment(SIX_NODES, NodeKind.HEARSAY, 2)
                         .nodesConfGenerator(
-                                node -> "127.0.0.1", false, RandomGenerator.of("L64X128MixRandom"));
+                                _ -> "127.0.0.1", false, RandomGenerator.of("L64X128MixRandom"));
         for (PlannedNode node : SIX_NODES.nodes()) {
             List<NodesConf.Entry> entries = generator.of(node.port()).nodes();
             assertThat(entries.stream().map(entry -> entry.address().port()))

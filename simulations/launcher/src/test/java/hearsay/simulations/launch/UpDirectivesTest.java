@@ -88,7 +88,7 @@ class UpDirectivesTest {
     private static String redisCliAuthOptions(String first, String... extraArgs) {
         var args = new ArrayList<>(List.of(first.split(" ")));
         args.addAll(List.of(extraArgs));
-        return new RedisCliCommand(new ClusterDirectoryOption(), port -> "127.0.0.1")
+        return new RedisCliCommand(new ClusterDirectoryOption(), _ -> "127.0.0.1")
                 .forNodes(7000, false, parse(args))
                 .substring("redis-cli -p 7000".length())
                 .strip();

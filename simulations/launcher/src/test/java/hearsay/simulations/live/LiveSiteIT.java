@@ -49,7 +49,7 @@ class LiveSiteIT {
             }
             try {
                 releaseLatch.await();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
             return "Restarted " + args.getLast();
@@ -84,7 +84,7 @@ class LiveSiteIT {
         Thread.startVirtualThread(() -> {
             try {
                 site.run();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         });

@@ -31,7 +31,7 @@ class PageActionRunnerTest {
             startedLatch.countDown();
             try {
                 releaseLatch.await();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
             return "Moved 9 slots";

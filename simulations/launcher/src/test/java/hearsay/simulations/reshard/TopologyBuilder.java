@@ -51,7 +51,7 @@ final class TopologyBuilder {
     }
 
     TopologyBuilder keys(String letter, int slot, int count) {
-        keys.computeIfAbsent(id(letter), id -> new int[Slot.COUNT])[slot] = count;
+        keys.computeIfAbsent(id(letter), _ -> new int[Slot.COUNT])[slot] = count;
         return this;
     }
 

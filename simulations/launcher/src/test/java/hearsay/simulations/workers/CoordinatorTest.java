@@ -123,16 +123,15 @@ class CoordinatorTest implements Coordinator.Listener {
         TestProbe<CompletableFuture<List<SeedResult>>> items = TEST_KIT.createTestProbe();
         var broken =
                 TEST_KIT.spawn(
-                        CampaignService.create(spec ->
-                                new FakeSimulator(seeds -> {
+                        CampaignService.create(_ ->
+                                new FakeSimulator(_ -> {
                                     var item = new CompletableFuture<List<SeedResult>>();
                                     items.ref().tell(item);
                                     return item;
                                 })));
         var healthy =
                 TEST_KIT.spawn(
-                        CampaignService.create(
-                                spec -> new FakeSimulator(CoordinatorTest::simulate)));
+                        CampaignService.create(_ -> new FakeSimulator(CoordinatorTest::simulate)));
 
         healthy.tell(new CampaignService.Dispatch("id", SPEC, actor, Map.of("a", broken)));
         items.receiveMessage().completeExceptionally(new IOException("killed"));
@@ -149,8 +148,7 @@ class CoordinatorTest implements Coordinator.Listener {
         var actor = TEST_KIT.spawn(Coordinator.create(new SeedRange(1, 30), this));
         var service =
                 TEST_KIT.spawn(
-                        CampaignService.create(
-                                spec -> new FakeSimulator(CoordinatorTest::simulate)));
+                        CampaignService.create(_ -> new FakeSimulator(CoordinatorTest::simulate)));
 
         service.tell(new CampaignService.Dispatch("other", SPEC, actor, Map.of("a", service)));
 
@@ -168,7 +166,7 @@ class CoordinatorTest implements Coordinator.Listener {
         var service =
                 BehaviorTestKit.create(
                         CampaignService.create(
-                                spec -> new FakeSimulator(seeds -> new CompletableFuture<>())));
+                                _ -> new FakeSimulator(_ -> new CompletableFuture<>())));
         var work =
                 new CampaignService.Work(
                         "id", SPEC, "a", TestInbox.<Dispatcher.Command>create().getRef());
@@ -187,8 +185,7 @@ class CoordinatorTest implements Coordinator.Listener {
     void agent_restarted_with_another_version_takes_no_work() {
         var service =
                 BehaviorTestKit.create(
-                        CampaignService.create(
-                                spec -> new FakeSimulator(CoordinatorTest::simulate)));
+                        CampaignService.create(_ -> new FakeSimulator(CoordinatorTest::simulate)));
         var spec = new CampaignSpec("", "", 1, "0.0.1, commit 00000000", List.of());
 
         service.run(

@@ -97,7 +97,7 @@ public final class EventLog {
 
     /// Returns the log file of a real server, to which all its processes append. It is not hashed.
     public StringBuilder serverLog(String node) {
-        return serverLogs.computeIfAbsent(node, key -> new StringBuilder());
+        return serverLogs.computeIfAbsent(node, _ -> new StringBuilder());
     }
 
     /// Returns the log files of all real servers by node name, with one character for each byte.
@@ -124,14 +124,14 @@ public final class EventLog {
         return () -> {
             listener.stopped = true;
             listenersByType.computeIfPresent(
-                    type, (key, registered) -> without(registered, listener));
+                    type, (_, registered) -> without(registered, listener));
             listenersByType.remove(type, List.of());
         };
     }
 
     /// Keeps the cluster events of a type from now on, whatever their level.
     public void keep(String type) {
-        var unused = subscribe(type, entry -> {});
+        var _ = subscribe(type, _ -> {});
     }
 
     /// A subscription made by [#subscribe]. Stopping it is idempotent.

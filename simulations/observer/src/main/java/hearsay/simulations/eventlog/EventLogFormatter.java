@@ -47,7 +47,7 @@ public final class EventLogFormatter {
     }
 
     public String of(List<EventLogEntry> entries) {
-        return of(entries, entry -> true);
+        return of(entries, _ -> true);
     }
 
     public String of(List<EventLogEntry> entries, Predicate<EventLogEntry> filter) {

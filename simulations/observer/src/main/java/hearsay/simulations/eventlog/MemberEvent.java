@@ -43,11 +43,11 @@ public record MemberEvent(ClusterLogEvent event) implements EntryContent {
     /// suspicion starts every failover, but Redis logs it only at debug level.
     static Log.Level level(ClusterLogEvent event) {
         return switch (event) {
-            case ClusterLogEvent.Suspected e -> Log.Level.NOTICE;
-            case ClusterLogEvent.SuspicionLifted e -> Log.Level.NOTICE;
-            case ClusterLogEvent.SlotsTaken e -> Log.Level.NOTICE;
-            case ClusterLogEvent.EpochCollision e -> Log.Level.NOTICE;
-            case ClusterLogEvent.VoteDenied e -> Log.Level.NOTICE;
+            case ClusterLogEvent.Suspected _ -> Log.Level.NOTICE;
+            case ClusterLogEvent.SuspicionLifted _ -> Log.Level.NOTICE;
+            case ClusterLogEvent.SlotsTaken _ -> Log.Level.NOTICE;
+            case ClusterLogEvent.EpochCollision _ -> Log.Level.NOTICE;
+            case ClusterLogEvent.VoteDenied _ -> Log.Level.NOTICE;
             default ->
                     switch (event.level()) {
                         case UNLOGGED, VERBOSE -> Log.Level.VERBOSE;

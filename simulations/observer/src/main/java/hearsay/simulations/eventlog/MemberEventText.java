@@ -69,7 +69,7 @@ final class MemberEventText {
                     "has %s of the %s votes it needs".formatted(e.received(), e.needed());
             case ClusterLogEvent.VoteReceived e ->
                     "gets the vote of %s in epoch %s".formatted(e.voter().id(), e.epoch());
-            case ClusterLogEvent.ElectionWon e -> "has a majority of votes: it is a master now";
+            case ClusterLogEvent.ElectionWon _ -> "has a majority of votes: it is a master now";
             case ClusterLogEvent.VoteGranted e ->
                     "votes for %s in epoch %s".formatted(e.candidate().id(), e.epoch());
             case ClusterLogEvent.VoteDenied e ->
@@ -82,7 +82,7 @@ final class MemberEventText {
                     "has the same config epoch as %s, and raises its own to %s"
                             .formatted(e.with().id(), e.newEpoch());
             case ClusterLogEvent.EpochSet e -> "sets its config epoch to " + e.epoch();
-            case ClusterLogEvent.EpochReset e -> "resets its config epoch to 0";
+            case ClusterLogEvent.EpochReset _ -> "resets its config epoch to 0";
             default -> describeSlots(event);
         };
     }
@@ -115,7 +115,7 @@ final class MemberEventText {
                     "follows %s, which has no other replica".formatted(e.master());
             case ClusterLogEvent.UpdateSent e ->
                     "sends %s the slots of %s (UPDATE)".formatted(e.to(), e.about());
-            case ClusterLogEvent.UpdateDiscarded e -> "ignores an UPDATE about its own slots";
+            case ClusterLogEvent.UpdateDiscarded _ -> "ignores an UPDATE about its own slots";
             case ClusterLogEvent.KeysAdopted e ->
                     "has keys in slot %s, which no node serves: takes it".formatted(e.slot());
             case ClusterLogEvent.KeysOfAnother e ->
@@ -134,17 +134,17 @@ final class MemberEventText {
 
     private static String describeManualFailover(ClusterLogEvent event) {
         return switch (event) {
-            case ClusterLogEvent.ManualFailoverAccepted e -> "is told to replace its master";
-            case ClusterLogEvent.ForcedFailoverAccepted e ->
+            case ClusterLogEvent.ManualFailoverAccepted _ -> "is told to replace its master";
+            case ClusterLogEvent.ForcedFailoverAccepted _ ->
                     "is told to replace its master without asking it (FORCE)";
-            case ClusterLogEvent.TakeoverAccepted e ->
+            case ClusterLogEvent.TakeoverAccepted _ ->
                     "is told to replace its master without any vote (TAKEOVER)";
             case ClusterLogEvent.ManualFailoverRequested e ->
                     "pauses writes for a manual failover to " + e.replica().id();
             case ClusterLogEvent.PausedOffsetHeard e ->
                     "hears that its master is paused at offset " + e.offset();
-            case ClusterLogEvent.CaughtUp e -> "has caught up with its master, and may replace it";
-            case ClusterLogEvent.ManualFailoverTimedOut e ->
+            case ClusterLogEvent.CaughtUp _ -> "has caught up with its master, and may replace it";
+            case ClusterLogEvent.ManualFailoverTimedOut _ ->
                     "abandons the manual failover, which has timed out";
             // Events handled above never get here. Any that were missed fall back to their log
             // line.

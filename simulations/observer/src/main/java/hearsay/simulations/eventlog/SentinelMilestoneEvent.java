@@ -23,12 +23,12 @@ public record SentinelMilestoneEvent(Milestone milestone) implements EntryConten
     @Override
     public String type() {
         return switch (milestone) {
-            case Milestone.Voted e -> "sentinel-votes";
-            case Milestone.Elected e -> ELECTED;
-            case Milestone.PromotionRequested e -> "sentinel-orders-promotion";
-            case Milestone.Promoted e -> SEES_PROMOTION;
-            case Milestone.Switched e -> "sentinel-switches";
-            case Milestone.Aborted e -> "sentinel-gives-up";
+            case Milestone.Voted _ -> "sentinel-votes";
+            case Milestone.Elected _ -> ELECTED;
+            case Milestone.PromotionRequested _ -> "sentinel-orders-promotion";
+            case Milestone.Promoted _ -> SEES_PROMOTION;
+            case Milestone.Switched _ -> "sentinel-switches";
+            case Milestone.Aborted _ -> "sentinel-gives-up";
         };
     }
 

@@ -167,7 +167,7 @@ public final class ProtocolEvents {
         Optional<String> line = serverLineOf(entry);
         return Stream.concat(
                         eventsOf(entry).filter(event -> !event.name().equals(LOG)),
-                        line.map(text -> create(entry, LOG, field -> text)).stream())
+                        line.map(text -> create(entry, LOG, _ -> text)).stream())
                 .toList();
     }
 
@@ -175,7 +175,7 @@ public final class ProtocolEvents {
     public static Optional<Occurrence> of(EventLogEntry entry) {
         if (entry.is(WorldEvent.PAUSE) && entry.source().matches("\\d{1,5}"))
             return PlatformEvents.detail(entry, PlatformEvents.CAUSE, Object.class)
-                    .map(cause -> create(entry, "stalls", field -> cause));
+                    .map(cause -> create(entry, "stalls", _ -> cause));
         if (!(DEFINITIONS.containsKey(entry.type()) || isPodEvent(entry.type()))
                 || entry.is(Fact.Kind.INITIAL_ROLE)
                 || !entry.source().matches("\\d{1,5}")) return Optional.empty();
@@ -188,7 +188,7 @@ public final class ProtocolEvents {
             return Optional.of(
                     create(entry, entry.type(), field -> valueOf(field, entry).orElseThrow()));
         return SentinelLine.read(entry.text(), line -> ofSentinel(entry, line))
-                .or(() -> Optional.of(create(entry, LOG, field -> entry.text())));
+                .or(() -> Optional.of(create(entry, LOG, _ -> entry.text())));
     }
 
     /// Returns the event of a log entry, and the step of replication that its line reports.
@@ -197,8 +197,8 @@ public final class ProtocolEvents {
         return Stream.concat(
                 event.stream(),
                 event
-                        .map(line -> REPLICATION_EVENTS.get(entry.serverEvent()))
-                        .map(name -> create(entry, name, field -> ""))
+                        .map(_ -> REPLICATION_EVENTS.get(entry.serverEvent()))
+                        .map(name -> create(entry, name, _ -> ""))
                         .stream());
     }
 

@@ -106,7 +106,7 @@ public record ProtocolMessage(MessageType type, Map<String, String> fields) {
                             update.configEpoch(),
                             FieldType.format(update.slots()),
                             header.currentEpoch());
-            case BusMessage.VoteRequest request ->
+            case BusMessage.VoteRequest _ ->
                     withHeader(message, FieldType.format(header.has(Header.FORCEACK)));
             default -> withHeader(message);
         };

@@ -143,7 +143,7 @@ public record ViewQuery(
                         names.put(new NodeId(id.text()), Integer.toString(port));
                     then.run();
                 },
-                reason -> then.run());
+                _ -> then.run());
     }
 
     private void readNodes(Reply reply, Map<String, String> view) {

@@ -106,7 +106,7 @@ public final class Wiretap {
                                     route.includes(packet.channel.from, packet.channel.to))
                             .limit(count)
                             .toList();
-            packets.forEach(packet -> packet.free(hold -> true));
+            packets.forEach(packet -> packet.free(_ -> true));
             return packets.size();
         }
     }
@@ -118,7 +118,7 @@ public final class Wiretap {
             var found =
                     caught.stream().filter(packet -> packet.messages.contains(message)).findFirst();
             found.ifPresent(packet -> {
-                while (caught.contains(packet)) packet.channel.queue.getFirst().free(hold -> true);
+                while (caught.contains(packet)) packet.channel.queue.getFirst().free(_ -> true);
             });
             return found.isPresent();
         }

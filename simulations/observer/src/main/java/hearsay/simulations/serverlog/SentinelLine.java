@@ -35,7 +35,7 @@ public final class SentinelLine {
             return isEvent(text)
                     ? Optional.ofNullable(reader.apply(new SentinelLine(text)))
                     : Optional.empty();
-        } catch (IndexOutOfBoundsException | NumberFormatException truncated) {
+        } catch (IndexOutOfBoundsException | NumberFormatException _) {
             return Optional.empty();
         }
     }

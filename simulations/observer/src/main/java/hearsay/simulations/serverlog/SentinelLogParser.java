@@ -116,7 +116,7 @@ public final class SentinelLogParser {
     }
 
     private void recordVote(String voter, String leader, long epoch) {
-        voters.computeIfAbsent(new Ballot(leader, epoch), key -> new HashSet<>()).add(voter);
+        voters.computeIfAbsent(new Ballot(leader, epoch), _ -> new HashSet<>()).add(voter);
     }
 
     private Milestone elected(String master) {

@@ -87,7 +87,7 @@ final class TimestampScanner {
         if (year < 1970 || year > 2200 || month > 12 || day > 31) return false;
         try {
             millis = LocalDate.of((int) year, (int) month, (int) day).toEpochDay() * MILLIS_PER_DAY;
-        } catch (DateTimeException noSuchDate) {
+        } catch (DateTimeException _) {
             return false;
         }
         millis += 1000 * (3600 * hour + 60 * minute + second);

@@ -115,7 +115,7 @@ public final class KeyspaceView {
         if (end == 0) return null;
         try {
             return Long.valueOf(new String(text, 0, end, StandardCharsets.US_ASCII));
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return null;
         }
     }

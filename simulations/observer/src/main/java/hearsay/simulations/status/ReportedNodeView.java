@@ -112,7 +112,7 @@ public abstract class ReportedNodeView implements InspectedNode {
     @Override
     public final Optional<ReplicationPosition> position(long nanos) {
         return Optional.ofNullable(replication().get("master_replid"))
-                .filter(id -> isLinkUp() || !replication().containsKey("master_port"))
+                .filter(_ -> isLinkUp() || !replication().containsKey("master_port"))
                 .map(id -> new ReplicationPosition(id, offset(), askedNanos()));
     }
 

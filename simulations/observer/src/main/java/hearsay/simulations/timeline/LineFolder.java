@@ -91,7 +91,7 @@ final class LineFolder {
         for (Clause clause : clauses) {
             // The key is copied as text, because a clause's sets grow.
             List<?> key = keyOf.apply(clause).stream().map(String::valueOf).toList();
-            List<Clause> recent = recentByKey.computeIfAbsent(key, unused -> new ArrayList<>());
+            List<Clause> recent = recentByKey.computeIfAbsent(key, _ -> new ArrayList<>());
             recent.removeIf(earlier -> clause.first.nanos() - earlier.lastNanos > ALIKE_NANOS);
             Optional<Clause> alike =
                     recent.stream().filter(earlier -> earlier.isAlike(clause)).findFirst();
@@ -109,7 +109,7 @@ final class LineFolder {
         for (Clause clause : clauses)
             byKey.computeIfAbsent(
                             List.of(clause.kind(), clause.subjects, clause.peers),
-                            unused -> new ArrayList<>())
+                            _ -> new ArrayList<>())
                     .add(clause);
         for (List<Clause> same : byKey.values()) {
             // The state in which a loop ends has its own line.

@@ -97,7 +97,7 @@ final class StateReader {
                     enter(State.SETBACK, "failed its " + entry.text());
             }
             case SentinelViewEvent view -> onSentinelView(view);
-            case LogLine line -> onLogLine(entry);
+            case LogLine _ -> onLogLine(entry);
             default -> {}
         }
     }
@@ -225,7 +225,7 @@ final class StateReader {
             String open = slot + " " + direction;
             if (order.equals(direction)) {
                 enterSlot(State.SLOT_OPEN, open, open);
-                openedSlots.computeIfAbsent(subject, unused -> new ArrayList<>()).add(open);
+                openedSlots.computeIfAbsent(subject, _ -> new ArrayList<>()).add(open);
             } else if (order.equals("stable")
                     || (order.equals("node")
                             && owner.equals(subject) == direction.equals("importing")))
@@ -269,11 +269,11 @@ final class StateReader {
             case ClusterLogEvent.FailHeard e -> convict(e.about());
             case ClusterLogEvent.SuspicionLifted e -> trust(names.of(e.node().id()));
             case ClusterLogEvent.FailCleared e -> trust(names.of(e.node().id()));
-            case ClusterLogEvent.StateChanged e -> {
+            case ClusterLogEvent.StateChanged _ -> {
                 if (entry.is(EventNames.STATE_OK)) enter(State.SERVING, "served clients");
                 else enter(State.REFUSING, "refused clients (CLUSTERDOWN)");
             }
-            case ClusterLogEvent.ElectionStarted e -> {
+            case ClusterLogEvent.ElectionStarted _ -> {
                 votes.remove(subject);
                 enter(State.CANDIDATE, "asked for votes");
             }
@@ -294,10 +294,10 @@ final class StateReader {
                                     + ")");
             case ClusterLogEvent.ElectionOvertaken e ->
                     enter(State.SETBACK, "lost its epoch to " + names.of(e.claimant().id()));
-            case ClusterLogEvent.ManualFailoverTimedOut e ->
+            case ClusterLogEvent.ManualFailoverTimedOut _ ->
                     enter(State.SETBACK, "gave up its manual failover");
-            case ClusterLogEvent.ElectionWon e -> successors.add(subject);
-            case ClusterLogEvent.TakeoverAccepted e -> {
+            case ClusterLogEvent.ElectionWon _ -> successors.add(subject);
+            case ClusterLogEvent.TakeoverAccepted _ -> {
                 votes.remove(subject);
                 successors.add(subject);
             }
@@ -435,11 +435,10 @@ final class StateReader {
         if (entry.level() != Log.Level.WARNING
                 || !states.isIn(subject, State.LINK_DOWN)
                 || entry.text().endsWith("bye bye...")) return;
-        var counts = linkErrors.computeIfAbsent(subject, unused -> new HashMap<>());
+        var counts = linkErrors.computeIfAbsent(subject, _ -> new HashMap<>());
         int count = counts.merge(entry.text(), 1, Integer::sum);
         if (counts.values().stream().allMatch(other -> other <= count))
-            states.reword(
-                    subject, State.LINK_DOWN, unused -> LINK_DOWN + " (" + entry.text() + ")");
+            states.reword(subject, State.LINK_DOWN, _ -> LINK_DOWN + " (" + entry.text() + ")");
     }
 
     private String master() {

@@ -91,7 +91,7 @@ final class States {
     }
 
     private Map<Key, Integer> of(String subject) {
-        return current.computeIfAbsent(subject, unused -> new HashMap<>());
+        return current.computeIfAbsent(subject, _ -> new HashMap<>());
     }
 
     private static boolean isPerPeer(Aspect aspect) {

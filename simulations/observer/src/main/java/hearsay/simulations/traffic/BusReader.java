@@ -82,7 +82,7 @@ public final class BusReader {
                 yield new MessageContent(
                         Kind.FAIL, "FAIL about " + failed, List.of(failed), details);
             }
-            case BusMessage.VoteRequest request ->
+            case BusMessage.VoteRequest _ ->
                     new MessageContent(
                             Kind.VOTE_REQUEST,
                             "FAILOVER_AUTH_REQUEST in epoch " + header.currentEpoch(),
@@ -91,7 +91,7 @@ public final class BusReader {
                                     describe(header),
                                     "It asks for %s, at replication offset %s."
                                             .formatted(describe(header.slots()), header.offset())));
-            case BusMessage.Vote vote ->
+            case BusMessage.Vote _ ->
                     new MessageContent(
                             Kind.VOTE,
                             "FAILOVER_AUTH_ACK in epoch " + header.currentEpoch(),
@@ -107,13 +107,13 @@ public final class BusReader {
                                             update.configEpoch()),
                             List.of(),
                             details);
-            case BusMessage.ManualFailoverStart start ->
+            case BusMessage.ManualFailoverStart _ ->
                     new MessageContent(Kind.REQUEST, "MFSTART", List.of(), details);
-            case BusMessage.Heartbeat meet ->
+            case BusMessage.Heartbeat _ ->
                     new MessageContent(Kind.REQUEST, "MEET", List.of(), details);
-            case BusMessage.Publish publish -> null;
-            case BusMessage.PublishShard publish -> null;
-            case BusMessage.Module module -> null;
+            case BusMessage.Publish _ -> null;
+            case BusMessage.PublishShard _ -> null;
+            case BusMessage.Module _ -> null;
         };
     }
 

@@ -60,7 +60,7 @@ final class GossipNews {
     @Nullable News read(long nanos, String from, String to, BusMessage.Heartbeat heartbeat) {
         Receiver sender = node(from);
         Receiver receiver = node(to);
-        Told told = receiver.bySender.computeIfAbsent(from, unused -> new Told());
+        Told told = receiver.bySender.computeIfAbsent(from, _ -> new Told());
         List<String> suspects = new ArrayList<>(0);
         List<String> recovered = new ArrayList<>(0);
         for (GossipEntry entry : heartbeat.gossip()) {
@@ -118,6 +118,6 @@ final class GossipNews {
     }
 
     private Receiver node(String name) {
-        return nodes.computeIfAbsent(name, unused -> new Receiver());
+        return nodes.computeIfAbsent(name, _ -> new Receiver());
     }
 }

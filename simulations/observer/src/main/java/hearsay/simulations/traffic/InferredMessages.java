@@ -71,10 +71,10 @@ final class InferredMessages {
                             Kind.VOTE_REQUEST,
                             "FAILOVER_AUTH_REQUEST in epoch " + e.epoch(),
                             candidate);
-                votes.computeIfAbsent(candidate, key -> new ArrayList<>())
+                votes.computeIfAbsent(candidate, _ -> new ArrayList<>())
                         .add(new GrantedVote(entry.source(), entry.nanos(), e.epoch()));
             }
-            case ClusterLogEvent.ElectionWon e -> {
+            case ClusterLogEvent.ElectionWon _ -> {
                 List<GrantedVote> granted = votes.remove(entry.source());
                 if (granted == null) return;
                 for (GrantedVote vote : granted)
@@ -124,10 +124,10 @@ final class InferredMessages {
                         Kind.VOTE_REQUEST,
                         "is-master-down-by-addr: vote for me in epoch " + vote.epoch(),
                         leader);
-                votes.computeIfAbsent(leader, unused -> new ArrayList<>())
+                votes.computeIfAbsent(leader, _ -> new ArrayList<>())
                         .add(new GrantedVote(entry.source(), entry.nanos(), vote.epoch()));
             }
-            case Milestone.Elected elected -> {
+            case Milestone.Elected _ -> {
                 for (GrantedVote vote : votes.getOrDefault(entry.source(), List.of()))
                     add(
                             vote.voter(),

@@ -38,7 +38,7 @@ public final class StreamReader {
         if (isRequest)
             return ASKING.matcher(text)
                     .results()
-                    .map(unused -> MessageContent.of(Kind.ASKING, "ASKING"))
+                    .map(_ -> MessageContent.of(Kind.ASKING, "ASKING"))
                     .toList();
         return REDIRECT.matcher(text)
                 .results()
@@ -74,7 +74,7 @@ public final class StreamReader {
         (isRequest ? PING : PONG)
                 .matcher(text)
                 .results()
-                .forEach(unused ->
+                .forEach(_ ->
                         found.add(
                                 isRequest
                                         ? MessageContent.of(Kind.ROUTINE, "PING")

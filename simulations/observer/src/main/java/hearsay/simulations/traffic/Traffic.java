@@ -68,7 +68,7 @@ public final class Traffic {
         if (kind.isRoutine() && !wantsRoutine(sentNanos)) return;
         if (kind == Kind.REDIRECT && arrivedNanos != RecordedMessage.NEVER)
             redirects
-                    .computeIfAbsent(content.text().split(" ", 2)[0], code -> new TreeMap<>())
+                    .computeIfAbsent(content.text().split(" ", 2)[0], _ -> new TreeMap<>())
                     .merge(arrivedNanos - arrivedNanos % REDIRECT_BUCKET_NANOS, 1, Integer::sum);
         if (counts.merge(kind, 1, Integer::sum) > limitOf(kind)) {
             omittedCount++;

@@ -152,8 +152,7 @@ public final class ReviewCommand implements Callable<Integer> {
     /// Exit code 1 means "unsafe", so no other problem may use it.
     @Override
     public Integer call() throws InterruptedException {
-        try (var hook =
-                InterruptHook.open(() -> printOnce(json ? ReviewJson.ofInterruption() : ""))) {
+        try (var _ = InterruptHook.open(() -> printOnce(json ? ReviewJson.ofInterruption() : ""))) {
             return review().exitCode();
         } catch (CommandFailedException error) {
             throw error.exitCode() == CommandFailedException.FAILED

@@ -32,7 +32,7 @@ class LargeReviewIT {
                         inventory,
                         new ReviewQuery.SingleFailures(),
                         new ReviewEffort(1, false, true),
-                        failure -> {});
+                        _ -> {});
 
         Finding machine = review.answers().getFirst().survey().findings().getFirst();
         assertThat(review.verdict()).isEqualTo(ReviewVerdict.SAFE);

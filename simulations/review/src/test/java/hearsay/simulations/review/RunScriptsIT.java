@@ -131,7 +131,7 @@ class RunScriptsIT {
         try {
             return Files.readString(Path.of("/proc/%s/cmdline".formatted(process.pid())))
                     .startsWith("sleep");
-        } catch (IOException exited) {
+        } catch (IOException _) {
             return false;
         }
     }

@@ -43,7 +43,7 @@ final class EvictionPoller {
         if (node.report().isEmpty() || node.member().kind().isSentinel()) return Map.of();
         try (var connection = node.member().connect(group.access(), TIMEOUT_MILLIS)) {
             return connection.callForFields("INFO", "stats");
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Map.of();
         }
     }

@@ -137,7 +137,7 @@ public final class ProcessGroup implements AutoCloseable {
     public Map<String, String> fields(int port, String... args) {
         try (var connection = connect(port)) {
             return connection.callForFields(args);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Map.of();
         }
     }

@@ -68,7 +68,7 @@ final class ProcessLogs {
 
     private static EventLog sentinelEvents(
             String name, LogReader reader, Path file, int sentinelCount) throws IOException {
-        var parser = new SentinelLogParser(master -> sentinelCount);
+        var parser = new SentinelLogParser(_ -> sentinelCount);
         // The Sentinel has logged its ID, its quorum and its epoch before the run.
         var events = new EventLog(() -> 0);
         for (String line : Files.readAllLines(file, StandardCharsets.ISO_8859_1)) {

@@ -157,7 +157,7 @@ final class RealClientFaults {
         if (!isRunning(port) || rulesOf(port).stream().noneMatch(rule -> rule.isArmed)) return;
         try (var node = group.connectAsOperator(port)) {
             collectCounts(node, port);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // Hits that are not known do not count, which at worst makes the run inconclusive.
         }
     }

@@ -51,7 +51,7 @@ final class RealClients implements AutoCloseable {
                 new ClientEnvironment(
                         group.seeds(),
                         sentinelsOf(scenario.world()),
-                        client -> ports,
+                        _ -> ports,
                         endpoint -> Integer.toString(endpoint.port()),
                         originNanos,
                         group.access().applyTo(ConnectionSettings.DEFAULT));
@@ -74,14 +74,14 @@ final class RealClients implements AutoCloseable {
     static void warmUp(Scenario scenario, ProcessGroup group) throws InterruptedException {
         var history = new History();
         var served = new CountDownLatch(WARM_UP_OPERATIONS);
-        history.setListener(operation -> served.countDown());
+        history.setListener(_ -> served.countDown());
         var rng = SplittableGenerator.of("L64X128MixRandom");
         try (var clients = new RealClients(scenario, group, history, System.nanoTime(), rng)) {
             if (clients.hasNoWorkloads) return;
             clients.begin();
             // Ignore a timeout: workloads that are slow or start late never reach
             // WARM_UP_OPERATIONS.
-            var unused = served.await(WARM_UP_SECONDS, TimeUnit.SECONDS);
+            var _ = served.await(WARM_UP_SECONDS, TimeUnit.SECONDS);
             clients.stop();
             if (!clients.readBack())
                 throw new CommandFailedException("The clients cannot connect to the nodes.");
@@ -163,7 +163,7 @@ final class RealClients implements AutoCloseable {
         ports.loop().execute(() -> task.accept(result));
         try {
             return result.get(timeoutSeconds, TimeUnit.SECONDS);
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
             return false;
         } catch (ExecutionException e) {
             throw new IllegalStateException(e.getCause());

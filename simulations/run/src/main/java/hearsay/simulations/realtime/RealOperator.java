@@ -64,7 +64,7 @@ final class RealOperator extends ProcessOperator implements AutoCloseable {
                                 afterCommand.run();
                                 listener.onReply(reply);
                             }));
-        } catch (IOException e) {
+        } catch (IOException _) {
             // To a client, a refused or reset connection is a closed one.
         }
         tasks.after(0, listener::onClosed);
@@ -75,7 +75,7 @@ final class RealOperator extends ProcessOperator implements AutoCloseable {
         public void send(List<byte[]> command) {
             try {
                 connection.tell(command);
-            } catch (IOException e) {
+            } catch (IOException _) {
                 close();
             }
         }

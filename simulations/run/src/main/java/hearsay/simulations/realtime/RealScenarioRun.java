@@ -75,9 +75,9 @@ public final class RealScenarioRun {
     private final Scenario scenario;
     private final long seed;
     private final History history = new History();
-    private Consumer<EventLogEntry> listener = entry -> {};
+    private Consumer<EventLogEntry> listener = _ -> {};
     private ScenarioProgressBar bar = ScenarioProgressBar.none();
-    private Predicate<Progress> stopCondition = progress -> false;
+    private Predicate<Progress> stopCondition = _ -> false;
     private RunMonitor.Factory monitors = InvariantMonitor::new;
     private boolean isLowOverhead;
     private long startNanos;
@@ -260,7 +260,7 @@ public final class RealScenarioRun {
     private static void deleteAllKeys(RespConnection node) throws IOException {
         try {
             node.call("FLUSHALL");
-        } catch (RespConnection.ErrorReplyException disabled) {
+        } catch (RespConnection.ErrorReplyException _) {
             while (!node.call("DBSIZE").equals("0")) node.call("DEL", node.call("RANDOMKEY"));
         }
     }
@@ -305,7 +305,7 @@ public final class RealScenarioRun {
                         testbed,
                         scheduler,
                         faults.names(),
-                        requires -> false);
+                        _ -> false);
         logs.subscribe(runner::onLogEntry);
         runner.begin();
         while (!runner.isOver()) step(testbed, logs);

@@ -164,8 +164,7 @@ final class RecoveryProbe implements AutoCloseable {
                     return false;
                 };
         BooleanSupplier shouldStop = () -> isFailoverAverted || failedOverNanos().isPresent();
-        var unused =
-                poll(port(shard.master()), WRITE_INTERVAL, write, shouldStop, shard.errors()::add);
+        var _ = poll(port(shard.master()), WRITE_INTERVAL, write, shouldStop, shard.errors()::add);
     }
 
     private boolean knowsNewOwner(RespConnection node, String key) throws IOException {
@@ -190,7 +189,7 @@ final class RecoveryProbe implements AutoCloseable {
         isFailoverAverted = promotedPort().isEmpty();
         int port = Integer.parseInt(entry.source());
         Query ping = node -> node.call("PING").equals("PONG");
-        firstReply = poll(port, WRITE_INTERVAL, ping, () -> false, error -> {});
+        firstReply = poll(port, WRITE_INTERVAL, ping, () -> false, _ -> {});
         inSync = poll(port, STATUS_INTERVAL, RecoveryProbe::isLinkedReplica);
     }
 
@@ -200,7 +199,7 @@ final class RecoveryProbe implements AutoCloseable {
 
     /// Polls for a condition that can arise only after a failover.
     private CompletableFuture<Long> poll(int port, Duration interval, Query query) {
-        return poll(port, interval, query, () -> isFailoverAverted, error -> {});
+        return poll(port, interval, query, () -> isFailoverAverted, _ -> {});
     }
 
     /// Repeats a query on a thread of its own, so that a slow node delays no other measurement.
@@ -237,8 +236,8 @@ final class RecoveryProbe implements AutoCloseable {
     private static String kindOf(IOException error) {
         return switch (error) {
             case ErrorReplyException reply -> String.valueOf(reply.getMessage()).split(" ", 2)[0];
-            case ConnectException refused -> "refused";
-            case SocketTimeoutException timeout -> "timeout";
+            case ConnectException _ -> "refused";
+            case SocketTimeoutException _ -> "timeout";
             default -> "broken";
         };
     }

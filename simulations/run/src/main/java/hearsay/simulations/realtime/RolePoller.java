@@ -27,7 +27,7 @@ final class RolePoller implements AutoCloseable {
     private final long intervalNanos;
     private final List<ClusterStatus> polls = new ArrayList<>();
     private final Thread thread;
-    private Consumer<List<NodeStatus>> listener = statuses -> {};
+    private Consumer<List<NodeStatus>> listener = _ -> {};
     private volatile boolean closed;
 
     /// The poll that started last, on either thread. A poll takes a while if a node is slow to
@@ -116,7 +116,7 @@ final class RolePoller implements AutoCloseable {
         LockSupport.unpark(thread);
         try {
             thread.join();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

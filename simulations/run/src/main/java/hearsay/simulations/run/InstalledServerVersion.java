@@ -33,7 +33,7 @@ public final class InstalledServerVersion {
             Process process = new ProcessBuilder(program, "--version").start();
             return parse(
                     new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }

@@ -114,8 +114,7 @@ final class MultiWorldExperiment {
     }
 
     private VariantResults runReal(WorldKind world) throws IOException, InterruptedException {
-        return Objects.requireNonNull(realRuns.get(world))
-                .run(directoryOf(world), err, results -> {});
+        return Objects.requireNonNull(realRuns.get(world)).run(directoryOf(world), err, _ -> {});
     }
 
     private void report(WorldKind world, VariantResults results) {

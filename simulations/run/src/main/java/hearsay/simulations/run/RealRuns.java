@@ -57,7 +57,7 @@ final class RealRuns {
                                 seeds.count(),
                                 seeds.from(),
                                 plan.clusterCount,
-                                (run, outcome) ->
+                                (_, outcome) ->
                                         onComplete.accept(SeedResult.of(outcome.result()))));
     }
 
@@ -71,10 +71,10 @@ final class RealRuns {
                                 seeds.count(),
                                 seeds.from(),
                                 plan.clusterCount,
-                                (run, outcome) ->
+                                (_, outcome) ->
                                         onComplete.accept(keep(outcome.result(), directory)));
         Variant variant = Variant.of(scenario, plan.seeds).runBy(plan.runtime, runner);
-        Optional<Path> shared = directory.filter(path -> !isSingle());
+        Optional<Path> shared = directory.filter(_ -> !isSingle());
         TerminalRunner.Reporter reporter =
                 results -> {
                     onResults.accept(results.first());

@@ -55,7 +55,7 @@ public final class ScenarioExperiment {
     private final ScenarioLauncher launch;
     private final PortRangeAllocator ports;
     private final PrintWriter out;
-    private Predicate<RealScenarioRun.Progress> stopCondition = progress -> false;
+    private Predicate<RealScenarioRun.Progress> stopCondition = _ -> false;
     private boolean mayEndEarly;
 
     /// Receives each run's outcome as soon as it is known. Concurrent clusters call it from their
@@ -199,9 +199,9 @@ public final class ScenarioExperiment {
 
     private void print(InvariantResult verdict, EventLog eventLog) {
         switch (verdict) {
-            case InvariantResult.Satisfied satisfied -> {}
-            case InvariantResult.NotExercised none -> {}
-            case InvariantResult.NotObservable hidden -> {}
+            case InvariantResult.Satisfied _ -> {}
+            case InvariantResult.NotExercised _ -> {}
+            case InvariantResult.NotObservable _ -> {}
             case InvariantResult.Unknown(var invariant, String reason) ->
                     out.println("UNKNOWN  %s\n         %s".formatted(invariant.name(), reason));
             case InvariantResult.Violated(

@@ -48,7 +48,7 @@ final class Alteration {
 
     /// Hides the faults, which would excuse what clients have seen.
     Alteration withoutEvents() {
-        return events(Object.class, event -> List.of());
+        return events(Object.class, _ -> List.of());
     }
 
     Alteration messages(Function<BusMessage, Optional<BusMessage>> change) {
@@ -128,7 +128,7 @@ final class Alteration {
                 Proxy.newProxyInstance(
                         InspectedNode.class.getClassLoader(),
                         new Class<?>[] {InspectedNode.class},
-                        (proxy, method, arguments) ->
+                        (_, method, arguments) ->
                                 answers.containsKey(method.getName())
                                         ? answers.get(method.getName()).apply(node)
                                         : method.invoke(node, arguments));

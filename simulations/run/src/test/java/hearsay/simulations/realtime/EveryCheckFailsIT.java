@@ -49,7 +49,7 @@ class EveryCheckFailsIT {
                 ]
                 faults = [{ at = ${crash}, crash = 7000 }], lasts = ${late}
                 """,
-                port -> PlantedViolations.ofCluster());
+                _ -> PlantedViolations.ofCluster());
     }
 
     @ParameterizedTest
@@ -71,9 +71,9 @@ class EveryCheckFailsIT {
         assertAllFail(
                 runtime,
                 ONE_LIST.formatted("appendonly = yes, appendfsync = always"),
-                port -> PlantedViolations.ofAof());
+                _ -> PlantedViolations.ofAof());
         assertAllFail(
-                runtime, ONE_LIST.formatted("save = 1 1"), port -> PlantedViolations.ofSnapshot());
+                runtime, ONE_LIST.formatted("save = 1 1"), _ -> PlantedViolations.ofSnapshot());
     }
 
     @ParameterizedTest

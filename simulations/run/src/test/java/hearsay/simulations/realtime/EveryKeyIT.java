@@ -188,7 +188,7 @@ class EveryKeyIT {
                             var baseline =
                                     BASELINES.computeIfAbsent(
                                             server.isPresent() + change.scenario + seed,
-                                            key -> observe(moved.apply(change.before()), seed));
+                                            _ -> observe(moved.apply(change.before()), seed));
                             return !observe(moved.apply(change.after()), seed).equals(baseline);
                         });
 

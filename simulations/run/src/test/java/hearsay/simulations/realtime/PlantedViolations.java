@@ -36,32 +36,29 @@ final class PlantedViolations {
         Map<String, Alteration> rows = new TreeMap<>();
         row(rows, "one-owner-per-slot").messages(PlantedViolations::claimAllSlots);
         row(rows, "greatest-epoch-wins").messages(PlantedViolations::claimAllSlots);
-        row(rows, "reports-suffice").messages(message -> Optional.empty());
-        row(rows, "minority-stops").messages(message -> Optional.empty());
+        row(rows, "reports-suffice").messages(_ -> Optional.empty());
+        row(rows, "minority-stops").messages(_ -> Optional.empty());
         row(rows, "one-vote-per-epoch")
                 .events(
                         ClusterLogEvent.VoteGranted.class,
                         vote -> List.of(new MemberEvent(vote), new MemberEvent(vote)));
-        row(rows, "votes-suffice").events(ClusterLogEvent.VoteGranted.class, vote -> List.of());
+        row(rows, "votes-suffice").events(ClusterLogEvent.VoteGranted.class, _ -> List.of());
         row(rows, "elections-raise-the-epoch")
                 .events(
                         ClusterLogEvent.ElectionStarted.class,
-                        election ->
-                                List.of(new MemberEvent(new ClusterLogEvent.ElectionStarted(1))));
+                        _ -> List.of(new MemberEvent(new ClusterLogEvent.ElectionStarted(1))));
         row(rows, "epochs-never-go-back").view("currentEpoch", node -> 1_000 - node.currentEpoch());
-        row(rows, "old-data-stands-back").view("dataAgeNanos", node -> Long.MAX_VALUE);
-        row(rows, "views-converge").view("isOk", node -> false);
-        row(rows, "epochs-differ").view("configEpoch", node -> 1L);
+        row(rows, "old-data-stands-back").view("dataAgeNanos", _ -> Long.MAX_VALUE);
+        row(rows, "views-converge").view("isOk", _ -> false);
+        row(rows, "epochs-differ").view("configEpoch", _ -> 1L);
         row(rows, "replicas-equal-master").view("digest", node -> node.digest() + node.name());
-        row(rows, "members-agree").view("isLinkUp", node -> false);
-        row(rows, "wait-is-true").view("contains", node -> false);
+        row(rows, "members-agree").view("isLinkUp", _ -> false);
+        row(rows, "wait-is-true").view("contains", _ -> false);
         row(rows, "acknowledged-writes").replies(ClientCall.LRANGE, list -> list.skip(1));
         row(rows, "nothing-twice")
                 .replies(
                         ClientCall.LRANGE, list -> list.flatMap(each -> LongStream.of(each, each)));
-        row(rows, "linearizable")
-                .withoutEvents()
-                .replies(ClientCall.INCR, sum -> sum.map(each -> 1));
+        row(rows, "linearizable").withoutEvents().replies(ClientCall.INCR, sum -> sum.map(_ -> 1));
         row(rows, "monotonic-counters")
                 .replies(ClientCall.INCR, sum -> sum.map(each -> 1_000 - each));
         row(rows, "stream-groups").repeated(ClientCall.XREADGROUP);
@@ -69,7 +66,7 @@ final class PlantedViolations {
         row(rows, NO_SERVER_CRASH)
                 .events(
                         LogLine.class,
-                        line -> List.of(new LogLine("Redis 7.2.11 crashed by signal: 11")));
+                        _ -> List.of(new LogLine("Redis 7.2.11 crashed by signal: 11")));
         return rows;
     }
 
@@ -78,7 +75,7 @@ final class PlantedViolations {
     /// @param excludedPort a replica with priority 0
     static Map<String, Alteration> ofSentinels(int excludedPort) {
         Map<String, Alteration> rows = new TreeMap<>();
-        row(rows, "one-leader-per-epoch").events(Milestone.Voted.class, vote -> List.of());
+        row(rows, "one-leader-per-epoch").events(Milestone.Voted.class, _ -> List.of());
         row(rows, "one-sentinel-vote-per-epoch")
                 .events(
                         Milestone.Voted.class,
@@ -169,7 +166,7 @@ final class PlantedViolations {
     }
 
     private static Alteration row(Map<String, Alteration> rows, String invariant) {
-        return rows.computeIfAbsent(invariant, name -> new Alteration());
+        return rows.computeIfAbsent(invariant, _ -> new Alteration());
     }
 
     private static List<EntryContent> milestones(Milestone... steps) {

@@ -61,16 +61,16 @@ class WorldComparisonTest {
     @Test
     void accuracy_is_not_estimated_without_enough_runs() {
         var virtual = world("virtual", 1000, i -> 4_000 + 0.3 * i);
-        assertThat(new WorldComparison(List.of(virtual, world("jvms", 3, i -> 4_000))).summary())
+        assertThat(new WorldComparison(List.of(virtual, world("jvms", 3, _ -> 4_000))).summary())
                 .startsWith("There are too few runs");
-        assertThat(new WorldComparison(List.of(virtual, world("jvms", 0, i -> 0))).summary())
+        assertThat(new WorldComparison(List.of(virtual, world("jvms", 0, _ -> 0))).summary())
                 .startsWith("The accuracy of virtual time cannot be estimated");
     }
 
     @Test
     void json_has_every_run_of_every_world() {
         var comparison =
-                new WorldComparison(List.of(world("virtual", 2, i -> i), world("jvms", 1, i -> 7)));
+                new WorldComparison(List.of(world("virtual", 2, i -> i), world("jvms", 1, _ -> 7)));
         assertThat(IndentedJson.of(comparison.toJson("kill-master", Map.of("timeout", "2s"))))
                 .contains(
                         "\"scenario\": \"kill-master\"",

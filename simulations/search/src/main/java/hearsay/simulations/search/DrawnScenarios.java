@@ -60,7 +60,7 @@ public final class DrawnScenarios {
     /// Also draws logins, persistence, a file system, a fault of a disk and a migration.
     public static Scenario drawWide(long seed) {
         var random = new SplittableRandom(seed);
-        Trial trial = new TrialGenerator(random).drawShort(kind -> true);
+        Trial trial = new TrialGenerator(random).drawShort(_ -> true);
         Map<String, String> settings = new TreeMap<>(pick(PERSISTENCE, random));
         settings.putAll(pick(LOGINS, random));
         settings.put("world.disk.file-system", pick(FILE_SYSTEMS, random));

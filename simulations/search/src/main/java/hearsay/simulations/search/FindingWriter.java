@@ -73,7 +73,7 @@ final class FindingWriter {
         // Fixed times and ports are easier to read, and to shrink, than events and roles.
         Scenario resolved = found.with(found.workloads(), record(found, seed).injectedFaults());
         Scenario shrunk =
-                new Shrinker(shows, step -> {}, MAX_ATTEMPTS)
+                new Shrinker(shows, _ -> {}, MAX_ATTEMPTS)
                         .shrink(shows.test(resolved) ? resolved : found);
         Scenario smallest = FindingSteps.of(shrunk, symptom, shows);
         RunResult result = record(smallest, smallest.seed().orElseThrow());

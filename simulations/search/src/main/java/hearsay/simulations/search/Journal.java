@@ -78,7 +78,7 @@ final class Journal {
                         StandardOpenOption.WRITE);
         try {
             if (channel.tryLock() != null) return channel;
-        } catch (OverlappingFileLockException e) {
+        } catch (OverlappingFileLockException _) {
             // A search in this process holds the lock.
         }
         channel.close();
@@ -115,7 +115,7 @@ final class Journal {
                                 .formatted(file, earlier));
             for (String line : texts.subList(1, texts.size()))
                 lines.add(parse(HoconReader.parseInline(line, file.toString())));
-        } catch (ConfigException | IllegalArgumentException e) {
+        } catch (ConfigException | IllegalArgumentException _) {
             throw CommandFailedException.usage(
                     "%s is damaged near line %s. Delete the lines from there on, or choose another directory with --out."
                             .formatted(file, lines.size() + 2));

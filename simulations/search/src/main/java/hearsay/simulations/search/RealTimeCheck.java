@@ -95,7 +95,7 @@ final class RealTimeCheck implements AutoCloseable {
             return "The run failed: " + e.getMessage();
         } catch (RuntimeException e) {
             return "The run failed: " + e;
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return "The run was interrupted.";
         }

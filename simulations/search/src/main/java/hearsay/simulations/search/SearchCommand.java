@@ -154,7 +154,7 @@ public final class SearchCommand implements Callable<Integer> {
                         List.of());
 
         var journal = new Journal(Files.createDirectories(directory));
-        try (var lock = journal.lock()) {
+        try (var _ = journal.lock()) {
             return search(plan, serverPlan, journal, example, explorer, threads);
         }
     }
@@ -203,7 +203,7 @@ public final class SearchCommand implements Callable<Integer> {
                         SearchReport.print(search, subject, findings, spec.commandLine().getOut());
                     }
                 };
-        try (var hook =
+        try (var _ =
                 InterruptHook.open(() -> {
                     search.finish();
                     report.run();

@@ -94,10 +94,8 @@ record Setting(
                 hasPods,
                 hasClients,
                 Stream.concat(
-                                CLUSTER_DIRECTIVES.stream()
-                                        .filter(directive -> random.nextInt(4) == 0),
-                                Stream.of(ALWAYS_ELIGIBLE)
-                                        .filter(directive -> random.nextBoolean()))
+                                CLUSTER_DIRECTIVES.stream().filter(_ -> random.nextInt(4) == 0),
+                                Stream.of(ALWAYS_ELIGIBLE).filter(_ -> random.nextBoolean()))
                         .toList());
     }
 

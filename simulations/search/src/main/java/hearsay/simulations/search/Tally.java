@@ -34,7 +34,7 @@ final class Tally {
     }
 
     private Finding count(Symptom symptom, Trigger trigger) {
-        List<Finding> findings = symptoms.computeIfAbsent(symptom, unused -> new ArrayList<>());
+        List<Finding> findings = symptoms.computeIfAbsent(symptom, _ -> new ArrayList<>());
         for (int i = 0; i < findings.size(); i++) {
             if (!findings.get(i).trigger().explains(trigger)) continue;
             findings.set(i, findings.get(i).withAnotherRun());

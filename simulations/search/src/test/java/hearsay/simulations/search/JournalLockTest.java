@@ -11,7 +11,7 @@ class JournalLockTest {
 
     @Test
     void two_searches_cannot_share_a_journal(@TempDir Path directory) throws IOException {
-        try (var first = new Journal(directory).lock()) {
+        try (var _ = new Journal(directory).lock()) {
             assertThatThrownBy(new Journal(directory)::lock)
                     .hasMessageContaining("Another search is using");
         }

@@ -255,7 +255,7 @@ class ModelSearchIT {
     @Test
     void a_finding_is_a_protocol_test_in_steps() throws IOException {
         var findings = new FindingWriter(directory, List.of());
-        var unused =
+        var _ =
                 findings.write(
                         chainAfterDualChannelSync().toScenario(), OTHER_DATA, 1, () -> false);
         Path test = findings.folderOf(OTHER_DATA, 1).resolve("story.conf");
@@ -395,8 +395,7 @@ class ModelSearchIT {
             var steps = kinds.stream().map(kind -> new Step(kind, 1000, "", 7003, 7000, 500, 0));
             var trial = new Trial(THREE_SHARDS, steps.toList(), 1);
             long run = tally.runCount() + 1;
-            var unused =
-                    tally.add(new Journal.Line(run, run, Optional.of(trial), Optional.of(symptom)));
+            var _ = tally.add(new Journal.Line(run, run, Optional.of(trial), Optional.of(symptom)));
         }
 
         assertThat(tally.symptoms().get(symptom))
@@ -453,7 +452,7 @@ class ModelSearchIT {
         Function<ServerException.Reason, Optional<Symptom>> symptomOf =
                 reason -> {
                     var runner =
-                            new LocalSeedRunner(seed -> {
+                            new LocalSeedRunner(_ -> {
                                 throw new ServerException(reason, "It failed.");
                             });
                     return Symptom.of(runner.runSeed(1).failedVerdicts());
@@ -466,7 +465,7 @@ class ModelSearchIT {
 
     @Test
     void resumes_after_a_line_that_was_cut_short() throws IOException {
-        var unused = search(directory, "--runs", "2", "--examples", "0");
+        var _ = search(directory, "--runs", "2", "--examples", "0");
         Files.writeString(
                 directory.resolve(Journal.FILE_NAME),
                 "{\"runs\":3,\"mil",
@@ -485,7 +484,7 @@ class ModelSearchIT {
                         List.of(new Step(StepKind.REJOIN, 1000, "", 7003, 7001, 500, 0)),
                         1);
         Symptom symptom = Symptom.of(trial.toScenario()).orElseThrow();
-        var unused = search(directory, "--runs", "1", "--examples", "0");
+        var _ = search(directory, "--runs", "1", "--examples", "0");
         new Journal(directory)
                 .append(new Journal.Line(2, 900, Optional.of(trial), Optional.of(symptom)));
 

@@ -40,7 +40,7 @@ class SearchIT {
         Path server = ExternalTools.requireServer("redis-7.2");
         var expected = new Symptom("members-agree", "N lists the masters N and N in one shard");
 
-        try (var check = new RealTimeCheck(server, line -> {})) {
+        try (var check = new RealTimeCheck(server, _ -> {})) {
             check.submit(
                     scenarioWith(RESET + "," + MEET),
                     expected,
@@ -141,7 +141,7 @@ class SearchIT {
     @Test
     void valkey_loops_on_a_cycle_of_replicas_and_its_folder_has_the_logs_and_the_page(
             @TempDir Path directory) throws IOException {
-        var unused = ExternalTools.require("cc");
+        var _ = ExternalTools.require("cc");
         Scenario scenario = ScenarioCatalogue.find("replica-cycle.conf", new TreeMap<>());
         var server =
                 ServerOption.find(ExternalTools.requireServer("valkey-9.1").toString())
@@ -190,7 +190,7 @@ class SearchIT {
     }
 
     private static Scenario onBinary(Scenario scenario, String server) {
-        var unused = ExternalTools.require("cc");
+        var _ = ExternalTools.require("cc");
         return RealServers.apply(
                 scenario,
                 List.of(ServerOption.find(ExternalTools.requireServer(server).toString())));
@@ -212,7 +212,7 @@ class SearchIT {
 
     @Test
     void finds_that_redis_keeps_its_shard_after_a_soft_reset(@TempDir Path directory) {
-        var unused = ExternalTools.require("cc");
+        var _ = ExternalTools.require("cc");
         String server = ExternalTools.requireServer("redis-7.2").toString();
 
         var outcome =

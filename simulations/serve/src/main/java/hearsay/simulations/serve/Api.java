@@ -57,7 +57,7 @@ final class Api {
     List<Endpoint> endpoints() {
         String group = "/groups/{group}";
         return List.of(
-                new Endpoint("GET", "/openapi.json", request -> HttpResponse.json(openApi())),
+                new Endpoint("GET", "/openapi.json", _ -> HttpResponse.json(openApi())),
                 new Endpoint("GET", "/groups", this::listGroups),
                 new Endpoint("POST", "/groups", this::createGroup),
                 new Endpoint("GET", group, inGroup(200, Api::getGroup)),

@@ -45,7 +45,7 @@ final class FileDescriptors {
     private static long openCount(UnixOperatingSystemMXBean system) {
         try {
             return system.getOpenFileDescriptorCount();
-        } catch (InternalError noneLeft) {
+        } catch (InternalError _) {
             // Counting needs a descriptor itself.
             return system.getMaxFileDescriptorCount();
         }

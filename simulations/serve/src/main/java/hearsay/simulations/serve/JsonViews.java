@@ -216,7 +216,7 @@ final class JsonViews {
             case Reply.Failure failure -> new JsonObject().put("error", failure.text());
             case Reply.Int number -> number.value();
             case Reply.Array array -> array.items().stream().map(JsonViews::reply).toList();
-            case Reply.Nil nil -> null;
+            case Reply.Nil _ -> null;
             case Reply.Bulk bulk
                     when !Arrays.equals(
                             bulk.bytes(), bulk.text().getBytes(StandardCharsets.UTF_8)) ->

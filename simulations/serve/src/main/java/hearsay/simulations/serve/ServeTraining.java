@@ -32,7 +32,7 @@ public final class ServeTraining {
     }
 
     public static void run() throws IOException {
-        var unused = new ParentWatcher(ProcessHandle.current().pid()).hasExited();
+        var _ = new ParentWatcher(ProcessHandle.current().pid()).hasExited();
         try (var groups = new GroupRegistry();
                 var server = new ApiServer(0, new Api(groups).endpoints())) {
             var training = new ServeTraining(server);
@@ -68,7 +68,7 @@ public final class ServeTraining {
             // The key's slot belongs to the first master of a cluster.
             client.getOutputStream().write("SET b 1\r\nINCR b\r\nQUIT\r\n".getBytes(UTF_8));
             client.getInputStream().transferTo(OutputStream.nullOutputStream());
-        } catch (SocketException dropped) {
+        } catch (SocketException _) {
             // The fault may reset the connection.
         }
     }

@@ -132,9 +132,9 @@ final class ServedGroup implements AutoCloseable {
         Future<Boolean> result = submit(Executors.callable(condition.await(), true));
         try {
             result.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (ExecutionException e) {
+        } catch (ExecutionException _) {
             resultOf(result);
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
             result.cancel(true);
             throw new ApiException(
                     504,
@@ -149,7 +149,7 @@ final class ServedGroup implements AutoCloseable {
     private <T> Future<T> submit(Callable<T> task) {
         try {
             return requests.submit(task);
-        } catch (RejectedExecutionException e) {
+        } catch (RejectedExecutionException _) {
             if (requests.isShutdown()) throw removed();
             throw ApiException.conflict(
                     "A group serves at most %s requests at once, including event streams."
@@ -189,7 +189,7 @@ final class ServedGroup implements AutoCloseable {
         requests.shutdownNow();
         try {
             requests.awaitTermination(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
             nodes.close();
@@ -204,7 +204,7 @@ final class ServedGroup implements AutoCloseable {
         try {
             if (streams.writeLock().tryLock(STREAM_TIMEOUT_SECONDS, TimeUnit.SECONDS))
                 streams.writeLock().unlock();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -273,7 +273,7 @@ final class ApiIT {
             while (!events.next().contains("resumed")) assertThat(events).hasNext();
             assertThat(API.text(group.path() + "/log")).contains("resumed");
             group.remove();
-            events.forEachRemaining(event -> {});
+            events.forEachRemaining(_ -> {});
         }
     }
 

@@ -65,8 +65,7 @@ final class CommandLogOracleIT {
                         .start();
         var faults = new ClientFaults(new SplittableRandom(1), () -> 0);
         try (var proxy =
-                HostedProxy.start(
-                        faults, List.of(new NodeAddress(HOST, port)), HOST, 0, line -> {})) {
+                HostedProxy.start(faults, List.of(new NodeAddress(HOST, port)), HOST, 0, _ -> {})) {
             Eventually.holds(() -> {
                 try (var client = new Jedis(HOST, port)) {
                     assertThat(client.ping()).isEqualTo("PONG");
@@ -169,7 +168,7 @@ final class CommandLogOracleIT {
         public OptionalInt count(String command, String key) {
             try {
                 return OptionalInt.of(faults.log().executions(CommandFilter.of(command, key)));
-            } catch (UncertainCountException refusal) {
+            } catch (UncertainCountException _) {
                 return OptionalInt.empty();
             }
         }

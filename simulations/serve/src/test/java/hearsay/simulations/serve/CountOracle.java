@@ -189,7 +189,7 @@ final class CountOracle implements AutoCloseable {
             for (var bytes : conversation.writes()) socket.getOutputStream().write(bytes);
             if (conversation.ending == Ending.HALF_CLOSES_AT_ONCE) socket.shutdownOutput();
             if (conversation.ending == Ending.RESETS) socket.setSoLinger(true, 0);
-        } catch (SocketException closedByServer) {
+        } catch (SocketException _) {
             socket.close();
         }
         if (conversation.ending == Ending.CLOSES_AT_ONCE || conversation.ending == Ending.RESETS)
@@ -200,7 +200,7 @@ final class CountOracle implements AutoCloseable {
         try (socket) {
             if (!socket.isOutputShutdown()) socket.shutdownOutput();
             socket.getInputStream().readAllBytes();
-        } catch (SocketException alreadyClosed) {
+        } catch (SocketException _) {
             // The conversation, a fault or the server has closed it.
         }
     }

@@ -163,7 +163,7 @@ final class FaultEffectsIT {
     }
 
     private static Consumer<TestGroup> nothing() {
-        return group -> {};
+        return _ -> {};
     }
 
     private static Consumer<TestGroup> inject(String fault) {

@@ -97,7 +97,7 @@ final class LeakIT {
                                 "127.0.0.1",
                                 type.startsWith("managed") ? group.port() : master,
                                 10_000);
-                var unused = api.lines(group.path() + "/events")) {
+                var _ = api.lines(group.path() + "/events")) {
             group.inject("fault: delay-reply, command: SETRANGE, by: 1ms");
             client.setrange("b", 2 << 20, "x");
             group.call(master, "PING");

@@ -538,7 +538,7 @@ abstract class StrictModeContract {
     private static <T> T retry(Supplier<T> request) {
         try {
             return request.get();
-        } catch (JedisException firstFailure) {
+        } catch (JedisException _) {
             return request.get();
         }
     }

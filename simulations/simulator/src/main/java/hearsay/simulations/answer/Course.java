@@ -23,7 +23,7 @@ public record Course(String headline, String kind, TimelineText timeline) {
     static Course of(RunResult result) {
         Timeline timeline = result.timeline();
         List<Change> changes = timeline.duringScenario();
-        var text = TimelineText.of(timeline).shortened(MAX_ROWS, line -> 1);
+        var text = TimelineText.of(timeline).shortened(MAX_ROWS, _ -> 1);
         return new Course(headlineOf(result.shards(), changes, text), kindOf(changes), text);
     }
 

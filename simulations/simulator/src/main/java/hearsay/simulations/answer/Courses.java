@@ -30,8 +30,7 @@ final class Courses {
         Map<String, List<Long>> seeds = new TreeMap<>();
         for (RunSummary run : runs)
             if (!run.course().kind().isEmpty())
-                seeds.computeIfAbsent(run.course().kind(), unused -> new ArrayList<>())
-                        .add(run.seed());
+                seeds.computeIfAbsent(run.course().kind(), _ -> new ArrayList<>()).add(run.seed());
         if (seeds.size() == 1) return "Each run had " + seeds.keySet().iterator().next() + ".";
         var kinds =
                 seeds.entrySet().stream()

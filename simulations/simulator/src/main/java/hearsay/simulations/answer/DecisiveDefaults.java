@@ -53,7 +53,7 @@ public final class DecisiveDefaults {
     static Optional<Doubt> ofTimeout(Scenario scenario, List<RunRow> runs) {
         WorldPlan world = scenario.world();
         return stockTimeoutOf(world)
-                .filter(stock -> runs.stream().anyMatch(run -> waitedForTimeout(run, world)))
+                .filter(_ -> runs.stream().anyMatch(run -> waitedForTimeout(run, world)))
                 .map(stock ->
                         Kind.DECISIVE_DEFAULT.about(
                                 timeoutNameOf(world),

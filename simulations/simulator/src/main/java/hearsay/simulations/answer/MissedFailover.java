@@ -37,7 +37,7 @@ record MissedFailover(String reason, String remedy, boolean neededOperator) {
         if (outages.isEmpty() && !result.service().requests().isEmpty()) return Optional.empty();
         Optional<Vacancy> brief =
                 shards.longestWithoutFailover()
-                        .filter(lost -> shards.failovers().isEmpty())
+                        .filter(_ -> shards.failovers().isEmpty())
                         .filter(lost ->
                                 outages.stream()
                                         .anyMatch(outage -> explains(lost, outage, shards)));

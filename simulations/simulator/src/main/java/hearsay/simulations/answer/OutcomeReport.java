@@ -154,8 +154,7 @@ public final class OutcomeReport {
             for (GuaranteeResult result : run.guarantees()) {
                 String text = result.description();
                 byKey.computeIfAbsent(
-                                text + counts.merge(text, 1, Integer::sum),
-                                key -> new ArrayList<>())
+                                text + counts.merge(text, 1, Integer::sum), _ -> new ArrayList<>())
                         .add(new GuaranteeRun(run, result));
             }
         }

@@ -63,7 +63,7 @@ final class ProbeKillDetector implements MechanismDetector {
         var stall = entry.text().contains("-BUSY") ? Cause.SCRIPT : node.stall;
         kills.computeIfAbsent(
                         new Reason(probe, situationOf(node, stall, entry.nanos()), stall),
-                        key -> new TreeMap<>())
+                        _ -> new TreeMap<>())
                 .merge(node.name, 1, Integer::sum);
     }
 

@@ -36,7 +36,7 @@ public record StudyConclusion(
     public static Optional<StudyConclusion> of(
             Scenario scenario, List<RunSummary> runs, List<RunRow> rows) {
         return Study.of(scenario)
-                .filter(study -> !runs.isEmpty())
+                .filter(_ -> !runs.isEmpty())
                 .map(study -> new StudyConclusion(study, scenario, runs, rows));
     }
 
@@ -50,7 +50,7 @@ public record StudyConclusion(
                     case MEMORY -> describeMemory();
                     case UPGRADE -> describeUpgrade();
                     case NODE_TIMEOUT, DOWN_AFTER -> describeRestartDelay();
-                    case RETRIES -> Optional.of(describeRetries()).filter(unused -> hasPassed);
+                    case RETRIES -> Optional.of(describeRetries()).filter(_ -> hasPassed);
                     case MIN_REPLICAS -> describePartition();
                 };
         List<String> text = new ArrayList<>();
@@ -138,7 +138,7 @@ public record StudyConclusion(
             return Harms.worstIn(runs).stream()
                     .filter(harm -> harm.kind() == Harm.Kind.SYNC_LOOP)
                     .findFirst()
-                    .flatMap(loop ->
+                    .flatMap(_ ->
                             redisLines().stream()
                                     .filter(line ->
                                             line.startsWith("client-output-buffer-limit replica"))

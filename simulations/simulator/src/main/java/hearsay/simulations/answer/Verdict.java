@@ -229,11 +229,11 @@ public record Verdict(
             String name = result.invariant().name();
             switch (result) {
                 case InvariantResult.Satisfied satisfied -> held.put(name, satisfied.evidence());
-                case InvariantResult.NotExercised none -> notExercised.add(name);
+                case InvariantResult.NotExercised _ -> notExercised.add(name);
                 case InvariantResult.NotObservable hidden ->
                         notObservable.put(name, hidden.reason());
-                case InvariantResult.Violated violated -> failures.add(result);
-                case InvariantResult.Unknown unknown -> failures.add(result);
+                case InvariantResult.Violated _ -> failures.add(result);
+                case InvariantResult.Unknown _ -> failures.add(result);
             }
         }
         return new Verdict(

@@ -89,7 +89,7 @@ public record CommandConsole(List<Integer> ports, boolean isClusterMode, Sender 
                         RetryPolicy.DEFAULT,
                         Long.MAX_VALUE,
                         new SplittableRandom(0));
-        var unused = attempt.on(Attempt.Event.Begin.BEGIN, 0);
+        var _ = attempt.on(Attempt.Event.Begin.BEGIN, 0);
         List<Step> steps = new ArrayList<>();
         for (var step = Optional.of(sender.send(first, false, command));
                 step.isPresent();

@@ -77,7 +77,7 @@ public final class PastConsole implements CommandConsole.Sender {
         return new Result(
                 route,
                 Optional.of(toFault(last.port(), line))
-                        .filter(unused -> isAccepted && !last.isAsking() && mayWrite(command)));
+                        .filter(_ -> isAccepted && !last.isAsking() && mayWrite(command)));
     }
 
     /// Returns the fault that sends a typed command to a node.

@@ -93,7 +93,7 @@ public final class BeliefLog {
     /// Records a node's complete current view, keyed by node name.
     public void recordBeliefs(long nanos, String observer, SortedMap<String, Belief> view) {
         SortedMap<String, Belief> previousView =
-                beliefs.computeIfAbsent(observer, name -> new TreeMap<>());
+                beliefs.computeIfAbsent(observer, _ -> new TreeMap<>());
         for (Map.Entry<String, Belief> entry : view.entrySet()) {
             Belief previous = previousView.put(entry.getKey(), entry.getValue());
             if (!entry.getValue().equals(previous))

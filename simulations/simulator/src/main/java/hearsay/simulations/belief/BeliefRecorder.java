@@ -49,7 +49,7 @@ public final class BeliefRecorder {
     /// Starts recording, for as long as the world runs.
     public static BeliefRecorder of(World world) {
         var recorder = new BeliefRecorder(world);
-        var unused = world.eventLog().subscribe(recorder::onEntry);
+        var _ = world.eventLog().subscribe(recorder::onEntry);
         recorder.sampleAll();
         return recorder;
     }
@@ -63,7 +63,7 @@ public final class BeliefRecorder {
     public void watchMigration(String node) {
         Host host = world.host(Integer.parseInt(node));
         sampleHoldings(host);
-        var unused = world.eventQueue().after(SLOT_NANOS, () -> sampleHoldings(host));
+        var _ = world.eventQueue().after(SLOT_NANOS, () -> sampleHoldings(host));
     }
 
     private void sampleHoldings(Host host) {
@@ -78,7 +78,7 @@ public final class BeliefRecorder {
     /// middle of a state change.
     private void onEntry(EventLogEntry entry) {
         if (pending.isEmpty()) {
-            var unused = world.eventQueue().after(0, this::samplePending);
+            var _ = world.eventQueue().after(0, this::samplePending);
         }
         pending.add(entry.source());
     }
@@ -92,7 +92,7 @@ public final class BeliefRecorder {
     private void sampleAll() {
         for (Host host : world.processes()) sample(host);
         recordLag();
-        var unused = world.eventQueue().after(intervalNanos, this::sampleAll);
+        var _ = world.eventQueue().after(intervalNanos, this::sampleAll);
     }
 
     /// Records replication lag. A master that is down keeps its last offset, because its replicas

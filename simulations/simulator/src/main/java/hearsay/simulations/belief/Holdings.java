@@ -25,8 +25,8 @@ public record Holdings(long keyCount, List<OpenSlots> openSlots) {
 
     private static List<OpenSlots> byPeer(Map<Integer, String> peers, boolean isImport) {
         SortedMap<String, SlotSet.Builder> slots = new TreeMap<>();
-        peers.forEach((slot, peer) ->
-                slots.computeIfAbsent(peer, unused -> new SlotSet.Builder()).add(slot));
+        peers.forEach(
+                (slot, peer) -> slots.computeIfAbsent(peer, _ -> new SlotSet.Builder()).add(slot));
         return slots.entrySet().stream()
                 .map(entry -> new OpenSlots(entry.getValue().build(), entry.getKey(), isImport))
                 .toList();

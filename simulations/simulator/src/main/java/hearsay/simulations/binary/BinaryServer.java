@@ -401,7 +401,7 @@ public final class BinaryServer {
     }
 
     private void wakeAfter(long nanos, TurnRunner runner) {
-        var unused = simulation.eventQueue().after(nanos, runner::wake);
+        var _ = simulation.eventQueue().after(nanos, runner::wake);
     }
 
     private void onChildExit() {

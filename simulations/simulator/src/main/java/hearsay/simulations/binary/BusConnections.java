@@ -92,7 +92,7 @@ final class BusConnections implements PacketBus.Listener {
             BusMessage message = reader.read(ByteBuffer.wrap(packet));
             onSent.accept(message);
             return message;
-        } catch (PacketReader.MalformedPacketException unknown) {
+        } catch (PacketReader.MalformedPacketException _) {
             return null;
         }
     }

@@ -90,10 +90,10 @@ final class DiskMirror {
                                         "not about a file: " + call.kind());
                     }
                 };
-        var unused =
+        var _ =
                 processDisk
                         .submit(List.of(step))
-                        .whenComplete((done, failure) ->
+                        .whenComplete((_, failure) ->
                                 onResult.accept(
                                         failure == null
                                                 ? result[0]
@@ -206,7 +206,7 @@ final class DiskMirror {
         for (Path path : filesIn(directory)) {
             try {
                 copyUpTo(path, Files.size(path));
-            } catch (IOException full) {
+            } catch (IOException _) {
                 // A real disk would have refused these bytes when they were written.
             }
         }

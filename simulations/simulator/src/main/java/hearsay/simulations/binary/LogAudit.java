@@ -37,17 +37,17 @@ final class LogAudit {
 
     void onLogEvent(ClusterLogEvent event) {
         switch (event) {
-            case ClusterLogEvent.IdentityCreated e -> count(Change.IDENTITY);
-            case ClusterLogEvent.IdentityLoaded e -> count(Change.IDENTITY);
-            case ClusterLogEvent.IdentityReset e -> count(Change.IDENTITY);
-            case ClusterLogEvent.ElectionWon e -> count(Change.PROMOTION);
-            case ClusterLogEvent.TakeoverAccepted e -> count(Change.PROMOTION);
-            case ClusterLogEvent.EpochTaken e -> count(Change.EPOCH);
-            case ClusterLogEvent.EpochBumped e -> count(Change.EPOCH);
-            case ClusterLogEvent.EpochCollision e -> count(Change.EPOCH);
-            case ClusterLogEvent.EpochSet e -> count(Change.EPOCH);
+            case ClusterLogEvent.IdentityCreated _ -> count(Change.IDENTITY);
+            case ClusterLogEvent.IdentityLoaded _ -> count(Change.IDENTITY);
+            case ClusterLogEvent.IdentityReset _ -> count(Change.IDENTITY);
+            case ClusterLogEvent.ElectionWon _ -> count(Change.PROMOTION);
+            case ClusterLogEvent.TakeoverAccepted _ -> count(Change.PROMOTION);
+            case ClusterLogEvent.EpochTaken _ -> count(Change.EPOCH);
+            case ClusterLogEvent.EpochBumped _ -> count(Change.EPOCH);
+            case ClusterLogEvent.EpochCollision _ -> count(Change.EPOCH);
+            case ClusterLogEvent.EpochSet _ -> count(Change.EPOCH);
             // A node adopts the epoch of an UPDATE about itself before it discards the slots.
-            case ClusterLogEvent.UpdateDiscarded e -> count(Change.EPOCH);
+            case ClusterLogEvent.UpdateDiscarded _ -> count(Change.EPOCH);
             default -> {}
         }
     }

@@ -89,8 +89,8 @@ public final class LogVocabulary {
         if (event != ServerEvent.OTHER) return Optional.of(ScenarioSection.keyword(event));
         return ClusterLogParser.parse(message)
                 .map(EventNames::of)
-                .or(() -> ClusterLogParser.findReplacedPeer(message).map(peer -> "replaced-peer"))
-                .or(() -> ServerEvent.masterOf(message).map(master -> "master-address"))
+                .or(() -> ClusterLogParser.findReplacedPeer(message).map(_ -> "replaced-peer"))
+                .or(() -> ServerEvent.masterOf(message).map(_ -> "master-address"))
                 .or(() -> SentinelLogParser.contextOf(message));
     }
 
@@ -127,7 +127,7 @@ public final class LogVocabulary {
                 SAMPLE_TEXTS.stream().map(text -> filled.replace("%s", text)).distinct().toList()) {
             Optional<String> event = eventOf(sample);
             if (event.isPresent())
-                variants.computeIfAbsent(event.get(), name -> new HashSet<>())
+                variants.computeIfAbsent(event.get(), _ -> new HashSet<>())
                         .add(ClusterLogParser.parse(sample).map(Object::toString).orElse(""));
         }
     }

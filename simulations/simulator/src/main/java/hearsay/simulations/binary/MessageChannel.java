@@ -37,7 +37,7 @@ final class MessageChannel {
             flush();
             do effects.add(read());
             while (effects.getLast().kind() != MessageKind.WAIT);
-        } catch (IOException exited) {
+        } catch (IOException _) {
             // The caller asks for the exit status.
         }
         return effects;

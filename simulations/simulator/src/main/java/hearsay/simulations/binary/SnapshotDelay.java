@@ -59,7 +59,7 @@ final class SnapshotDelay {
         }
         long workedNanos = isPaused.getAsBoolean() ? 0 : Math.min(remainingNanos, STEP_NANOS);
         if (workedNanos > 0) sendKeepAlives();
-        var unused =
+        var _ =
                 eventQueue.after(
                         workedNanos == 0 ? STEP_NANOS : workedNanos,
                         () -> step(begunGeneration, remainingNanos - workedNanos, onEnd));

@@ -95,7 +95,7 @@ final class SocketTable {
 
     private void resetLater(int id, TurnRunner sender) {
         var reset = Message.of(MessageKind.DISCONNECTED, id, Errno.EPIPE.number());
-        var unused = eventQueue.after(RESET_NANOS, () -> sender.post(reset));
+        var _ = eventQueue.after(RESET_NANOS, () -> sender.post(reset));
     }
 
     // Effects of the server and its child.
@@ -116,7 +116,7 @@ final class SocketTable {
     private void creditLater(int id, Entry entry) {
         if (entry.isPolling) return;
         entry.isPolling = true;
-        var unused = eventQueue.after(DRAIN_POLL_NANOS, () -> credit(id, entry));
+        var _ = eventQueue.after(DRAIN_POLL_NANOS, () -> credit(id, entry));
     }
 
     private void credit(int id, Entry entry) {

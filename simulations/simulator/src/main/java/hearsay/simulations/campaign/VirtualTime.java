@@ -169,7 +169,7 @@ public final class VirtualTime {
     private static String decodePath(URL location) {
         try {
             return Objects.requireNonNullElse(location.toURI().getPath(), location.getPath());
-        } catch (URISyntaxException e) {
+        } catch (URISyntaxException _) {
             // Some class loaders do not encode their paths.
             return location.getPath();
         }

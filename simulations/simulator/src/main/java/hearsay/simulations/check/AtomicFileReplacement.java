@@ -40,8 +40,7 @@ final class AtomicFileReplacement extends InvariantCheck {
         if (Incidents.isTermination(entry.type())) exitedNodes.add(entry.source());
         boolean hasLoaded =
                 event == ServerEvent.DATA_LOADED
-                        || entry.content()
-                                instanceof MemberEvent(ClusterLogEvent.IdentityLoaded loaded);
+                        || entry.content() instanceof MemberEvent(ClusterLogEvent.IdentityLoaded _);
         if (hasLoaded && exitedNodes.remove(entry.source())) examined();
         if (Incidents.damagesFiles(entry)) damagedNodes.add(entry.source());
         if (entry.is(WorldEvent.UPGRADE)) upgradedNodes.add(entry.source());

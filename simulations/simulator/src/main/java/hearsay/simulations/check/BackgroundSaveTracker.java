@@ -39,7 +39,7 @@ final class BackgroundSaveTracker {
         ServerEvent event = entry.serverEvent();
         switch (event) {
             case SNAPSHOT_STARTED, REWRITE_STARTED ->
-                    saves.computeIfAbsent(entry.source(), node -> new ArrayList<>())
+                    saves.computeIfAbsent(entry.source(), _ -> new ArrayList<>())
                             .add(new Save(event == ServerEvent.SNAPSHOT_STARTED, entry.nanos()));
             case SAVE_FINISHED -> finish(entry, State.COMPLETED);
             case SAVE_FAILED -> finish(entry, State.ABORTED);

@@ -79,7 +79,7 @@ final class EqualReplicas extends InvariantCheck {
                 undecided =
                         new InvariantResult.NotObservable(
                                 INVARIANT, "the nodes refuse DEBUG DIGEST");
-            else compare(node, master, digests.computeIfAbsent(id, key -> master.digest()));
+            else compare(node, master, digests.computeIfAbsent(id, _ -> master.digest()));
         }
     }
 

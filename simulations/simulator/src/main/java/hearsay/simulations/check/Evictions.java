@@ -39,8 +39,7 @@ public final class Evictions {
 
     /// Records that a master has evicted a key that held these numbers.
     public void addValue(String key, long nanos, List<Long> numbers) {
-        values.computeIfAbsent(key, unused -> new ArrayList<>())
-                .add(new EvictedValue(nanos, numbers));
+        values.computeIfAbsent(key, _ -> new ArrayList<>()).add(new EvictedValue(nanos, numbers));
     }
 
     /// Records an eviction that may have removed any earlier write to a key.

@@ -105,7 +105,7 @@ final class FailNeedsQuorum extends InvariantCheck {
             var tracker = byIp.get(toIp);
             if (tracker == null) return;
             tracker.reports
-                    .computeIfAbsent(entry.node(), key -> new HashMap<>())
+                    .computeIfAbsent(entry.node(), _ -> new HashMap<>())
                     .put(message.header().sender(), arrivedNanos);
         }
     }
@@ -135,7 +135,7 @@ final class FailNeedsQuorum extends InvariantCheck {
             return;
         }
         for (var byReporter : tracker.reports.values())
-            byReporter.replaceAll((reporter, receivedNanos) ->
+            byReporter.replaceAll((_, receivedNanos) ->
                     receivedNanos >= tracker.lastResponsiveNanos ? nanos : receivedNanos);
     }
 
@@ -145,7 +145,7 @@ final class FailNeedsQuorum extends InvariantCheck {
         if (tracker == null) return;
         if (entry.isPromotion() && tracker.node.isRunning()) promoted.add(tracker.node.id());
         // A real server reports its new role only after it has saved it.
-        if (entry.content() instanceof MemberEvent(ClusterLogEvent.ElectionWon won))
+        if (entry.content() instanceof MemberEvent(ClusterLogEvent.ElectionWon _))
             tracker.wasMaster = true;
         if (!(entry.content() instanceof MemberEvent(ClusterLogEvent.MarkedFailed(var failed))))
             return;

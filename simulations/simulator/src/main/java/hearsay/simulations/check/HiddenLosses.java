@@ -142,10 +142,10 @@ final class HiddenLosses {
     }
 
     private TreeSet<Long> changesOf(String node) {
-        return roleChanges.computeIfAbsent(node, unused -> new TreeSet<>());
+        return roleChanges.computeIfAbsent(node, _ -> new TreeSet<>());
     }
 
     private TreeMap<Long, Operation> survivorsOf(String node) {
-        return survivors.computeIfAbsent(node, unused -> new TreeMap<>());
+        return survivors.computeIfAbsent(node, _ -> new TreeMap<>());
     }
 }

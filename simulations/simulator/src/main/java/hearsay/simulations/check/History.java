@@ -31,7 +31,7 @@ public final class History {
     private final Map<ErrorKind, Long> handledErrors = new EnumMap<>(ErrorKind.class);
     private final OperationColumns operations = new OperationColumns();
     private final Set<ClientCall> issuedCalls = EnumSet.noneOf(ClientCall.class);
-    private Consumer<Operation> listener = operation -> {};
+    private Consumer<Operation> listener = _ -> {};
     private final RequestLog requests = new RequestLog(operations);
     private final List<Subscription> subscriptions = new ArrayList<>();
 
@@ -270,15 +270,15 @@ public final class History {
         mix(operation.completedNanos());
         mix(operation.node().hashCode());
         switch (operation.outcome()) {
-            case OperationOutcome.Ok(RedisReply.Done done) -> mix(1);
-            case OperationOutcome.Ok(RedisReply.Nil nil) -> mix(2);
+            case OperationOutcome.Ok(RedisReply.Done _) -> mix(1);
+            case OperationOutcome.Ok(RedisReply.Nil _) -> mix(2);
             case OperationOutcome.Ok(RedisReply.Number(long value)) -> mix(value);
             case OperationOutcome.Ok(RedisReply.Numbers numbers) -> {
                 mix(numbers.size());
                 for (long value : numbers.values()) mix(value);
             }
-            case OperationOutcome.Refused(var error) -> mix(-1);
-            case OperationOutcome.Unknown(var reason) -> mix(-2);
+            case OperationOutcome.Refused(_) -> mix(-1);
+            case OperationOutcome.Unknown(_) -> mix(-2);
         }
     }
 

@@ -149,12 +149,12 @@ final class Incidents {
         var incident = new Incident(entry.nanos(), entry.type(), entry.source());
         boolean isRelevant =
                 switch (entry.content()) {
-                    case MemberEvent(ClusterLogEvent.ElectionWon won) -> true;
-                    case MemberEvent(ClusterLogEvent.TakeoverAccepted accepted) -> true;
-                    case MemberEvent(ClusterLogEvent.Follows follows) -> true;
-                    case MemberEvent(ClusterLogEvent.FollowsGrandmaster follows) -> true;
-                    case MemberEvent(ClusterLogEvent.Migrates migrates) -> true;
-                    case WorldEvent action ->
+                    case MemberEvent(ClusterLogEvent.ElectionWon _) -> true;
+                    case MemberEvent(ClusterLogEvent.TakeoverAccepted _) -> true;
+                    case MemberEvent(ClusterLogEvent.Follows _) -> true;
+                    case MemberEvent(ClusterLogEvent.FollowsGrandmaster _) -> true;
+                    case MemberEvent(ClusterLogEvent.Migrates _) -> true;
+                    case WorldEvent _ ->
                             incident.isFault() || incident.isStart() || entry.is(PROMOTED);
                     default -> false;
                 };

@@ -13,11 +13,11 @@ public sealed interface InvariantResult {
     /// Returns the result in a word or two, as reports and JSON have it.
     default String label() {
         return switch (this) {
-            case Satisfied satisfied -> "held";
-            case Violated violated -> "violated";
-            case Unknown unknown -> "undecided";
-            case NotExercised notExercised -> "not exercised";
-            case NotObservable notObservable -> "not observable";
+            case Satisfied _ -> "held";
+            case Violated _ -> "violated";
+            case Unknown _ -> "undecided";
+            case NotExercised _ -> "not exercised";
+            case NotObservable _ -> "not observable";
         };
     }
 

@@ -57,8 +57,8 @@ public final class Invariants {
     // spotless:off
     static {
         // Cluster node behaviour.
-        register(Scope.CLUSTER,     OneOwnerPerSlot.INVARIANT,            context -> new OneOwnerPerSlot(),            "claims of slots");
-        register(Scope.CLUSTER,     OneVotePerEpoch.INVARIANT,            context -> new OneVotePerEpoch(),            "votes");
+        register(Scope.CLUSTER,     OneOwnerPerSlot.INVARIANT,            _ -> new OneOwnerPerSlot(),            "claims of slots");
+        register(Scope.CLUSTER,     OneVotePerEpoch.INVARIANT,            _ -> new OneVotePerEpoch(),            "votes");
         register(Scope.CLUSTER,     PromotionNeedsMajority.INVARIANT,     PromotionNeedsMajority::new,                 "promotions");
         register(Scope.CLUSTER,     FailNeedsQuorum.INVARIANT,            FailNeedsQuorum::new,                        "FAIL decisions", Observation.BUS_MESSAGES);
         register(Scope.CLUSTER,     MonotonicEpochs.INVARIANT,            MonotonicEpochs::new,                        "node states");
@@ -72,11 +72,11 @@ public final class Invariants {
         register(Scope.ANY,         EqualReplicas.INVARIANT,              EqualReplicas::new,                          "replicas");
         register(Scope.CLUSTER,     MembersAgree.INVARIANT,               MembersAgree::new,                           "members");
         // Sentinel behaviour.
-        register(Scope.SENTINEL,    OneLeaderPerEpoch.INVARIANT,          context -> new OneLeaderPerEpoch(),          "leaders", Observation.SENTINEL_VOTES);
-        register(Scope.SENTINEL,    OneSentinelVotePerEpoch.INVARIANT,    context -> new OneSentinelVotePerEpoch(),    "votes", Observation.SENTINEL_VOTES);
+        register(Scope.SENTINEL,    OneLeaderPerEpoch.INVARIANT,          _ -> new OneLeaderPerEpoch(),          "leaders", Observation.SENTINEL_VOTES);
+        register(Scope.SENTINEL,    OneSentinelVotePerEpoch.INVARIANT,    _ -> new OneSentinelVotePerEpoch(),    "votes", Observation.SENTINEL_VOTES);
         register(Scope.REPLICATION, SentinelsAgreeOnMaster.INVARIANT,     SentinelsAgreeOnMaster::new,                 "final states", Observation.SENTINEL_MASTERS);
-        register(Scope.SENTINEL,    SentinelConfigOnlyAdvances.INVARIANT, context -> new SentinelConfigOnlyAdvances(), "repeated switches", Observation.SENTINEL_CONFIG_EPOCHS);
-        register(Scope.SENTINEL,    NoFailoverInTilt.INVARIANT,           context -> new NoFailoverInTilt(),           "periods in TILT");
+        register(Scope.SENTINEL,    SentinelConfigOnlyAdvances.INVARIANT, _ -> new SentinelConfigOnlyAdvances(), "repeated switches", Observation.SENTINEL_CONFIG_EPOCHS);
+        register(Scope.SENTINEL,    NoFailoverInTilt.INVARIANT,           _ -> new NoFailoverInTilt(),           "periods in TILT");
         register(Scope.SENTINEL,    ParallelSyncsLimit.INVARIANT,         ParallelSyncsLimit::new,                     "reconfigured replicas");
         register(Scope.SENTINEL,    PriorityZeroNeverPromoted.INVARIANT,  PriorityZeroNeverPromoted::new,              "promotions");
         // Client-visible behaviour.
@@ -84,15 +84,15 @@ public final class Invariants {
         register(Scope.ANY,         AofDurability.INVARIANT,              AofDurability::new,                          "synced writes before a crash");
         register(Scope.ANY,         SnapshotDurability.INVARIANT,         SnapshotDurability::new,                     "saved writes before a crash");
         register(Scope.ANY,         RecoversPrefix.INVARIANT,             RecoversPrefix::new,                         "recovered elements");
-        register(Scope.ANY,         AtomicFileReplacement.INVARIANT,      context -> new AtomicFileReplacement(),      "loads after an exit");
-        register(Scope.ANY,         AtMostOnceExecution.INVARIANT,        context -> new AtMostOnceExecution(),        "replies");
-        register(Scope.ANY,         LinearizableKeys.INVARIANT,           context -> new LinearizableKeys(),           "keys");
+        register(Scope.ANY,         AtomicFileReplacement.INVARIANT,      _ -> new AtomicFileReplacement(),      "loads after an exit");
+        register(Scope.ANY,         AtMostOnceExecution.INVARIANT,        _ -> new AtMostOnceExecution(),        "replies");
+        register(Scope.ANY,         LinearizableKeys.INVARIANT,           _ -> new LinearizableKeys(),           "keys");
         register(Scope.ANY,         MonotonicCounters.INVARIANT,          MonotonicCounters::new,                      "replies");
-        register(Scope.ANY,         StreamDeliveries.INVARIANT,           context -> new StreamDeliveries(),           "deliveries");
+        register(Scope.ANY,         StreamDeliveries.INVARIANT,           _ -> new StreamDeliveries(),           "deliveries");
         register(Scope.ANY,         BalancesPreserved.INVARIANT,          BalancesPreserved::new,                      "totals");
         register(Scope.ANY,         WaitIsAccurate.INVARIANT,             WaitIsAccurate::new,                         "WAIT replies", Observation.KEYS);
-        register(Scope.ANY,         WorkerGuarantees.INVARIANT,           context -> new WorkerGuarantees(),           "records", Observation.WORKER_RECORDS);
-        register(Scope.ON_REQUEST,  RunsOnce.INVARIANT,                   context -> new RunsOnce(),                   "commands", Observation.COMMAND_LOG);
+        register(Scope.ANY,         WorkerGuarantees.INVARIANT,           _ -> new WorkerGuarantees(),           "records", Observation.WORKER_RECORDS);
+        register(Scope.ON_REQUEST,  RunsOnce.INVARIANT,                   _ -> new RunsOnce(),                   "commands", Observation.COMMAND_LOG);
     }
     // spotless:on
 

@@ -251,7 +251,7 @@ final class MembersAgree extends InvariantCheck {
         Optional<String> apart =
                 masterOf(subject)
                         .filter(master -> !shard.equals(shards.get(master.id())))
-                        .map(master ->
+                        .map(_ ->
                                 "lists %s and its master in different shards"
                                         .formatted(subject.name()));
         Stream<String> together =

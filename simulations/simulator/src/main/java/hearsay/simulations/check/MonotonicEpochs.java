@@ -91,8 +91,7 @@ final class MonotonicEpochs extends InvariantCheck {
     /// Records a vote immediately, because the voter may crash before the next sample.
     @Override
     void onLogEntry(EventLogEntry entry) {
-        if (!(entry.content()
-                instanceof MemberEvent(ClusterLogEvent.VoteGranted(var candidate, long epoch)))) {
+        if (!(entry.content() instanceof MemberEvent(ClusterLogEvent.VoteGranted(_, long epoch)))) {
             return;
         }
         for (var node : context.nodes()) {

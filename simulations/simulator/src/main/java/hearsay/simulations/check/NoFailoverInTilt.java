@@ -30,7 +30,7 @@ final class NoFailoverInTilt extends InvariantCheck {
     @Override
     void onLogEntry(EventLogEntry entry) {
         switch (entry.content()) {
-            case LogLine line -> {
+            case LogLine _ -> {
                 if (entry.serverEvent() == ServerEvent.TILT_ENTERED
                         && sentinelsInTilt.add(entry.source())) tiltCount++;
                 if (entry.serverEvent() == ServerEvent.TILT_EXITED)
@@ -38,7 +38,7 @@ final class NoFailoverInTilt extends InvariantCheck {
             }
             case SentinelMilestoneEvent(Milestone.Elected elected) ->
                     checkNotTilted(entry, elected.forced());
-            case SentinelMilestoneEvent(Milestone.PromotionRequested ordered) ->
+            case SentinelMilestoneEvent(Milestone.PromotionRequested _) ->
                     checkNotTilted(entry, false);
             case WorldEvent action -> {
                 if (isStart(action)) sentinelsInTilt.remove(entry.source());

@@ -36,11 +36,11 @@ final class OneLeaderPerEpoch extends InvariantCheck {
         String epoch = milestone.master() + " in epoch " + milestone.epoch();
         switch (milestone) {
             case Milestone.Voted voted ->
-                    votes.computeIfAbsent(epoch, key -> new HashMap<>())
-                            .computeIfAbsent(voted.leader(), key -> new HashSet<>())
+                    votes.computeIfAbsent(epoch, _ -> new HashMap<>())
+                            .computeIfAbsent(voted.leader(), _ -> new HashSet<>())
                             .add(entry.source());
             case Milestone.Elected elected -> onElected(entry, elected, epoch);
-            case Milestone.PromotionRequested promotion -> {
+            case Milestone.PromotionRequested _ -> {
                 if (!entry.source().equals(leaders.get(epoch))) {
                     reportViolation(
                             entry,

@@ -55,7 +55,7 @@ final class OneOwnerPerSlot extends InvariantCheck {
 
     private void recordClaim(long nanos, NodeId owner, long epoch, SlotSet slots) {
         claimCount++;
-        var claims = byEpoch.computeIfAbsent(epoch, key -> new ArrayList<>());
+        var claims = byEpoch.computeIfAbsent(epoch, _ -> new ArrayList<>());
         var claimedSlots = slots;
         for (int i = 0; i < claims.size(); i++) {
             var other = claims.get(i);

@@ -34,8 +34,8 @@ final class OneVotePerEpoch extends InvariantCheck {
         if (!(entry.content() instanceof MemberEvent(ClusterLogEvent event))) return;
         switch (event) {
             // A node that lost its state or was reset has a new identity.
-            case ClusterLogEvent.IdentityCreated created -> votes.remove(entry.source());
-            case ClusterLogEvent.IdentityReset reset -> votes.remove(entry.source());
+            case ClusterLogEvent.IdentityCreated _ -> votes.remove(entry.source());
+            case ClusterLogEvent.IdentityReset _ -> votes.remove(entry.source());
             case ClusterLogEvent.VoteGranted(var candidate, long epoch) ->
                     onVote(entry, new Vote(candidate, entry.nanos()), epoch);
             default -> {}
@@ -44,7 +44,7 @@ final class OneVotePerEpoch extends InvariantCheck {
 
     private void onVote(EventLogEntry entry, Vote vote, long epoch) {
         examined();
-        var byEpoch = votes.computeIfAbsent(entry.source(), key -> new TreeMap<>());
+        var byEpoch = votes.computeIfAbsent(entry.source(), _ -> new TreeMap<>());
         var previousVote = byEpoch.put(epoch, vote);
         if (previousVote == null) return;
         reportViolation(

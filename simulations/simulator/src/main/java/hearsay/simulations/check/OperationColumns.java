@@ -74,9 +74,9 @@ final class OperationColumns extends AbstractList<Operation> implements RandomAc
         }
         switch (ok.reply()) {
             case RedisReply.Number(long value) -> addReply(NUMBER, value);
-            case RedisReply.Done done -> addReply(DONE, 0);
-            case RedisReply.Nil nil -> addReply(NIL, 0);
-            case RedisReply.Numbers numbers -> {
+            case RedisReply.Done _ -> addReply(DONE, 0);
+            case RedisReply.Nil _ -> addReply(NIL, 0);
+            case RedisReply.Numbers _ -> {
                 addReply(ARRAY, arrays.size());
                 arrays.add(outcome);
             }

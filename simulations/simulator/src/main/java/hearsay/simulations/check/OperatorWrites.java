@@ -54,7 +54,7 @@ public final class OperatorWrites {
         firstChangeNanos.putIfAbsent(key, nanos);
         var removed = new HashSet<>(before);
         for (long kept : after) if (!removed.remove(kept)) extendedKeys.add(key);
-        removedElements.computeIfAbsent(key, unused -> new HashSet<>()).addAll(removed);
+        removedElements.computeIfAbsent(key, _ -> new HashSet<>()).addAll(removed);
     }
 
     void addUndone(Undone command) {

@@ -43,8 +43,7 @@ final class ParallelSyncsLimit extends InvariantCheck {
         switch (entry.content()) {
             case LogLine(String text) ->
                     SentinelLine.read(text, line -> line).ifPresent(line -> onLogLine(entry, line));
-            case WorldEvent action ->
-                    inProgress.remove(entry.source()); // The node crashed or started.
+            case WorldEvent _ -> inProgress.remove(entry.source()); // The node crashed or started.
             default -> {}
         }
     }
@@ -63,8 +62,8 @@ final class ParallelSyncsLimit extends InvariantCheck {
 
     private Set<String> of(String leader, String master) {
         return inProgress
-                .computeIfAbsent(leader, key -> new HashMap<>())
-                .computeIfAbsent(master, key -> new LinkedHashSet<>());
+                .computeIfAbsent(leader, _ -> new HashMap<>())
+                .computeIfAbsent(master, _ -> new LinkedHashSet<>());
     }
 
     private void onReconfSent(EventLogEntry entry, String replica, String master) {

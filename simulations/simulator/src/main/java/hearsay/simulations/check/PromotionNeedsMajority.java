@@ -43,9 +43,9 @@ final class PromotionNeedsMajority extends InvariantCheck {
             case ClusterLogEvent.ElectionStarted(long epoch) ->
                     ballots.put(entry.source(), new Ballot(entry.source(), epoch));
             case ClusterLogEvent.VoteGranted(var candidate, long epoch) ->
-                    voters.computeIfAbsent(key(candidate.id().hex(), epoch), k -> new TreeSet<>())
+                    voters.computeIfAbsent(key(candidate.id().hex(), epoch), _ -> new TreeSet<>())
                             .add(entry.source());
-            case ClusterLogEvent.ElectionWon election -> onElectionWon(entry);
+            case ClusterLogEvent.ElectionWon _ -> onElectionWon(entry);
             default -> {}
         }
     }

@@ -18,7 +18,7 @@ public final class Readings {
     private final Function<MetricId, Reading> unreported;
 
     public Readings(List<Metric> metrics, Collection<Evidence> evidence) {
-        this(metrics, evidence, id -> Reading.unmeasured());
+        this(metrics, evidence, _ -> Reading.unmeasured());
     }
 
     /// @param unreported supplies the readings that follow from other results of the run

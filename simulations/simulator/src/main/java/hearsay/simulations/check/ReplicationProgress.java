@@ -84,6 +84,6 @@ final class ReplicationProgress {
     }
 
     private List<Sample> samplesOf(String node) {
-        return samples.computeIfAbsent(node, key -> new ArrayList<>());
+        return samples.computeIfAbsent(node, _ -> new ArrayList<>());
     }
 }

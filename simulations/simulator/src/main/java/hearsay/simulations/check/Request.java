@@ -82,7 +82,7 @@ public record Request(
 
     private Optional<RequestFailure> failure() {
         return switch (outcome) {
-            case OperationOutcome.Ok ok -> Optional.empty();
+            case OperationOutcome.Ok _ -> Optional.empty();
             case OperationOutcome.Refused(var failure) -> Optional.of(failure);
             case OperationOutcome.Unknown(var failure) -> Optional.of(failure);
         };

@@ -42,12 +42,12 @@ public interface RunMonitor {
 
     /// Subscribes to a world's event log, and samples its nodes every 100 ms.
     default void attach(World world) {
-        var unused = world.eventLog().subscribe(this::onLogEntry);
+        var _ = world.eventLog().subscribe(this::onLogEntry);
         if (needsTicks()) scheduleTick(world.eventQueue());
     }
 
     private void scheduleTick(EventQueue queue) {
-        var unused =
+        var _ =
                 queue.after(
                         100_000_000,
                         () -> {

@@ -52,7 +52,7 @@ final class RunsOnce extends InvariantCheck {
         }
         try {
             check(findExecutions(recorded), history, recorded.clientsResend());
-        } catch (IllegalStateException overflow) {
+        } catch (IllegalStateException _) {
             undecidedReason = "the command log is full; raise command-log, or shorten the scenario";
         }
     }
@@ -71,7 +71,7 @@ final class RunsOnce extends InvariantCheck {
         }
         Map<Request, List<LoggedCommand>> groups = new LinkedHashMap<>();
         for (var command : bySequence.values())
-            groups.computeIfAbsent(requestOf(command), key -> new ArrayList<>()).add(command);
+            groups.computeIfAbsent(requestOf(command), _ -> new ArrayList<>()).add(command);
         return groups;
     }
 

@@ -203,7 +203,7 @@ abstract class SequentialModel {
             return switch (replyOf(operation)) {
                 case null -> -1;
                 case Number(long value) when push -> value;
-                case Nil nil when !push -> 0;
+                case Nil _ when !push -> 0;
                 case Numbers numbers when !push && isPrefix(numbers.values()) -> numbers.size();
                 default -> INVALID;
             };
@@ -290,7 +290,7 @@ abstract class SequentialModel {
         }
 
         private int memberIndex(long value) {
-            return numbers.computeIfAbsent(value, key -> numbers.size());
+            return numbers.computeIfAbsent(value, _ -> numbers.size());
         }
 
         private long encodeReply(Operation operation, int i) {

@@ -44,11 +44,11 @@ final class StaleReplicaAbstains extends InvariantCheck {
     void onLogEntry(EventLogEntry entry) {
         if (!(entry.content() instanceof MemberEvent(ClusterLogEvent event))) return;
         switch (event) {
-            case ClusterLogEvent.ManualFailoverAccepted accepted ->
+            case ClusterLogEvent.ManualFailoverAccepted _ ->
                     manualFailovers.put(entry.source(), entry.nanos());
-            case ClusterLogEvent.ForcedFailoverAccepted accepted ->
+            case ClusterLogEvent.ForcedFailoverAccepted _ ->
                     manualFailovers.put(entry.source(), entry.nanos());
-            case ClusterLogEvent.ElectionStarted started -> onElectionStarted(entry);
+            case ClusterLogEvent.ElectionStarted _ -> onElectionStarted(entry);
             default -> {}
         }
     }

@@ -60,7 +60,7 @@ final class StreamDeliveries extends InvariantCheck {
             for (Delivery delivery : deliveriesOf(operation)) {
                 examined();
                 if (!acknowledged.contains(delivery.message)) continue;
-                var earlier = deliveries.computeIfAbsent(delivery, key -> new ArrayList<>());
+                var earlier = deliveries.computeIfAbsent(delivery, _ -> new ArrayList<>());
                 int copyCount = 1 + unanswered.getOrDefault(delivery.message, 0);
                 if (earlier.size() >= copyCount)
                     checkRepeat(delivery, operation, earlier, copyCount, incidents);

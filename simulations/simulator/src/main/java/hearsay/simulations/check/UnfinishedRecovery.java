@@ -36,7 +36,7 @@ record UnfinishedRecovery(InvariantContext context, List<EventLogEntry> entries,
                                 entry, PlatformEvents.CAUSE, PlatformEvents.Cause.MEMORY))
                 .filter(kill -> kill.nanos() > healedNanos || staysDown(kill))
                 .findFirst()
-                .map(entry -> "a node ran out of memory after the faults had healed");
+                .map(_ -> "a node ran out of memory after the faults had healed");
     }
 
     /// The healing starts every node, but the time to settle begins only when the retries have

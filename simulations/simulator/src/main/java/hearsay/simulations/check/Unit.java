@@ -71,7 +71,7 @@ public enum Unit {
                                 ? OptionalDouble.of(Double.parseDouble(number))
                                 : OptionalDouble.empty();
             };
-        } catch (IllegalArgumentException otherUnit) {
+        } catch (IllegalArgumentException _) {
             return OptionalDouble.empty();
         }
     }

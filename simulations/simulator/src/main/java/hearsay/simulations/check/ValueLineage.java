@@ -66,7 +66,7 @@ public final class ValueLineage {
     ///
     /// @param writes all acknowledged writes to one key of the history, in order of their replies
     Optional<List<Operation>> findDiscarded(List<Operation> writes) {
-        return results.computeIfAbsent(writes.getFirst().key(), unused -> match(writes));
+        return results.computeIfAbsent(writes.getFirst().key(), _ -> match(writes));
     }
 
     private Optional<List<Operation>> match(List<Operation> writes) {

@@ -102,7 +102,7 @@ final class WaitIsAccurate extends InvariantCheck {
     private long[] pageOf(long value) {
         return acknowledgementPages.computeIfAbsent(
                 Math.floorDiv(value, PAGE_SIZE),
-                unused -> LongStream.generate(() -> UNACKNOWLEDGED).limit(PAGE_SIZE).toArray());
+                _ -> LongStream.generate(() -> UNACKNOWLEDGED).limit(PAGE_SIZE).toArray());
     }
 
     /// Returns the write that a WAIT has followed, which is among the latest.

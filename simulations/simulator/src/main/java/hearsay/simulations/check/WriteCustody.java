@@ -46,7 +46,7 @@ final class WriteCustody {
         private final Map<String, TreeSet<Long>> byNode = new HashMap<>(); // never iterated
 
         void add(EventLogEntry entry) {
-            byNode.computeIfAbsent(entry.source(), key -> new TreeSet<>()).add(entry.nanos());
+            byNode.computeIfAbsent(entry.source(), _ -> new TreeSet<>()).add(entry.nanos());
         }
 
         long next(String node, long fromNanos) {
@@ -99,7 +99,7 @@ final class WriteCustody {
                 && (event instanceof ClusterLogEvent.IdentityCreated
                         || event instanceof ClusterLogEvent.IdentityReset))
             newIdentities.add(entry);
-        if (entry.content() instanceof MemberEvent(ClusterLogEvent.CaughtUp unused))
+        if (entry.content() instanceof MemberEvent(ClusterLogEvent.CaughtUp _))
             caughtUp.add(entry.source());
         // A master that gives up a handover takes writes again.
         if (entry.is(EventNames.GIVES_UP) || incident.isTermination()) caughtUp.clear();

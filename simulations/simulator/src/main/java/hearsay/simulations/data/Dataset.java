@@ -59,7 +59,7 @@ public final class Dataset {
             String actual = values.get(property);
             if (delayMillis != null && !matches(property.kind, expected, actual, delayMillis))
                 differences.computeIfAbsent(
-                        property.subject, unused -> describe(property, expected, actual));
+                        property.subject, _ -> describe(property, expected, actual));
         }
         if (differences.isEmpty()) return Optional.empty();
         List<String> lines =

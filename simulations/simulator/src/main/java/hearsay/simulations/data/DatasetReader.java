@@ -34,7 +34,7 @@ public final class DatasetReader {
     }
 
     private CompletableFuture<Dataset> read() {
-        pipeline.add(List.of("READONLY"), errorOutsideCluster -> {});
+        pipeline.add(List.of("READONLY"), _ -> {});
         pipeline.add(
                 List.of("INFO", "keyspace"),
                 info ->
@@ -45,9 +45,7 @@ public final class DatasetReader {
         pipeline.add(
                 List.of("FUNCTION", "LIST", "WITHCODE", "LIBRARYNAME", pattern),
                 ifKnown(libraries -> libraries.items().forEach(this::putLibrary)));
-        return pipeline.flush()
-                .thenApply(unused -> data)
-                .whenComplete((result, failure) -> pipeline.close());
+        return pipeline.flush().thenApply(_ -> data).whenComplete((_, _) -> pipeline.close());
     }
 
     private void putLibrary(Reply library) {
@@ -112,7 +110,7 @@ public final class DatasetReader {
                     items.stream()
                             .map(DatasetReader::textOf)
                             .collect(Collectors.joining(" ", "[", "]"));
-            case Reply.Nil nil -> "(nil)";
+            case Reply.Nil _ -> "(nil)";
             default -> quoteElement(bytesOf(reply));
         };
     }

@@ -78,11 +78,9 @@ public final class FixtureWriter {
         CompletableFuture<Void> done = CompletableFuture.allOf();
         for (Paragraph paragraph : PARAGRAPHS)
             if (without.stream().noneMatch(paragraph::dependsOn))
-                done =
-                        done.thenCompose(unused -> send(paragraph.commands))
-                                .thenCompose(unused -> pause());
-        return done.thenCompose(unused -> DatasetReader.read(testbed, port, name))
-                .whenComplete((data, failure) -> writer.close());
+                done = done.thenCompose(_ -> send(paragraph.commands)).thenCompose(_ -> pause());
+        return done.thenCompose(_ -> DatasetReader.read(testbed, port, name))
+                .whenComplete((_, _) -> writer.close());
     }
 
     /// Returns the name of the first command of each paragraph that the server does not support.
@@ -99,7 +97,7 @@ public final class FixtureWriter {
             return CompletableFuture.allOf(client.sent);
         }
         addAll(lines);
-        return writer.flush().thenCompose(unused -> blocked);
+        return writer.flush().thenCompose(_ -> blocked);
     }
 
     private List<String> substitute(List<String> words) {

@@ -46,7 +46,7 @@ final class Pipeline {
         isConnected = true;
         List<CompletableFuture<Reply>> replies = round.stream().map(this::send).toList();
         return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
-                .thenCompose(unused -> {
+                .thenCompose(_ -> {
                     for (int i = 0; i < round.size(); i++)
                         handle(round.get(i), replies.get(i).resultNow());
                     return flush();

@@ -98,10 +98,10 @@ public final class ReplicaComparison {
     }
 
     private void attempt(int index) {
-        var unused =
+        var _ =
                 new Attempt()
                         .run()
-                        .whenComplete((done, failure) -> {
+                        .whenComplete((_, _) -> {
                             isOver =
                                     index == PAUSES_MILLIS.size()
                                             || results.values().stream()
@@ -129,8 +129,8 @@ public final class ReplicaComparison {
                                 .map(line -> line.split(":", 2))
                                 .forEach(pair -> info.put(pair[0], pair[pair.length - 1])));
         return pipeline.flush()
-                .whenComplete((done, failure) -> pipeline.close())
-                .thenApply(done -> positionOf(info));
+                .whenComplete((_, _) -> pipeline.close())
+                .thenApply(_ -> positionOf(info));
     }
 
     private static Optional<Position> positionOf(Map<String, String> info) {
@@ -162,7 +162,7 @@ public final class ReplicaComparison {
                                                     found.ifPresent(position ->
                                                             positions.put(port, position)))));
             return CompletableFuture.allOf(reads.toArray(CompletableFuture<?>[]::new))
-                    .thenCompose(done -> compareAll());
+                    .thenCompose(_ -> compareAll());
         }
 
         private CompletableFuture<Void> compareAll() {
@@ -223,7 +223,7 @@ public final class ReplicaComparison {
         }
 
         private CompletableFuture<Dataset> read(int port) {
-            return datasets.computeIfAbsent(port, unused -> DatasetReader.read(testbed, port, ""));
+            return datasets.computeIfAbsent(port, _ -> DatasetReader.read(testbed, port, ""));
         }
 
         private CompletableFuture<?> orUndecided(int port, CompletableFuture<Void> task) {

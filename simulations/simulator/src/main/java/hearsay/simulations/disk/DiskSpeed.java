@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
 public record DiskSpeed(ToLongFunction<RandomGenerator> syncNanos, double nanosPerByte) {
 
     /// A disk without latency.
-    public static final DiskSpeed IMMEDIATE = new DiskSpeed(rng -> 0, 0);
+    public static final DiskSpeed IMMEDIATE = new DiskSpeed(_ -> 0, 0);
 
     /// A server SSD: an fsync takes at least 0.2 ms and 0.5 ms on average; 500 MB/s.
     public static final DiskSpeed SSD = withExponentialTail(200_000, 300_000, 2);

@@ -48,7 +48,7 @@ public enum StrictLevel {
     private static StrictLevel parseOrStrict(String text) {
         try {
             return parse(text);
-        } catch (IllegalArgumentException unknown) {
+        } catch (IllegalArgumentException _) {
             if (!HAS_REPORTED_TYPO.getAndSet(true))
                 System.err.printf(
                         "Hearsay: the strict level '%s' is unknown, and counts as true. Use false, true or all.%n",

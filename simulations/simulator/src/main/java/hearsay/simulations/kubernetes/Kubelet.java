@@ -156,9 +156,9 @@ public final class Kubelet {
     public long deadlineNanos() {
         long earliest =
                 switch (phase) {
-                    case Phase.Absent absent -> NEVER;
-                    case Phase.Unreachable unreachable -> NEVER;
-                    case Phase.Running running -> NEVER;
+                    case Phase.Absent _ -> NEVER;
+                    case Phase.Unreachable _ -> NEVER;
+                    case Phase.Running _ -> NEVER;
                     case Phase.Waiting waiting -> waiting.startNanos;
                     case Phase.Stopping stopping -> stopping.deadlineNanos;
                 };

@@ -105,7 +105,7 @@ public final class PlatformMetrics {
     private static long countEmptiedShards(World world) {
         Map<Integer, List<Host>> shards = new TreeMap<>();
         for (var host : world.hosts())
-            shards.computeIfAbsent(world.plan().shardIndexOf(host.port()), i -> new ArrayList<>())
+            shards.computeIfAbsent(world.plan().shardIndexOf(host.port()), _ -> new ArrayList<>())
                     .add(host);
         return shards.values().stream().filter(PlatformMetrics::isEmptied).count();
     }

@@ -77,7 +77,7 @@ public final class TimelineMetrics {
                     timeline.changes().stream().filter(change -> concerns(change, tenure)).toList();
             long from = Math.max(tenure.fromNanos(), shards.startNanos());
             long end = Math.min(tenure.untilNanos(), shards.healedNanos());
-            long[] sums = nanosByShard.computeIfAbsent(tenure.shard(), unused -> new long[2]);
+            long[] sums = nanosByShard.computeIfAbsent(tenure.shard(), _ -> new long[2]);
             for (long until : boundaries(changes, from, end)) {
                 long nanos = from;
                 List<Change> active =

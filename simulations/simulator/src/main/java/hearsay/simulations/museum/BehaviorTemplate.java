@@ -33,7 +33,7 @@ public final class BehaviorTemplate {
 
     String render(RunResult result) {
         var ids = placeholders.iterator();
-        return PLACEHOLDER.matcher(template).replaceAll(name -> format(ids.next(), result));
+        return PLACEHOLDER.matcher(template).replaceAll(_ -> format(ids.next(), result));
     }
 
     private static String format(MetricId id, RunResult result) {

@@ -69,12 +69,12 @@ public final class Dns {
 
     public void publish(String name, String ip) {
         records.put(name, ip);
-        var unused = eventQueue.after(plan.propagation().toNanos(), () -> propagated.put(name, ip));
+        var _ = eventQueue.after(plan.propagation().toNanos(), () -> propagated.put(name, ip));
     }
 
     public void withdraw(String name) {
         records.remove(name);
-        var unused = eventQueue.after(plan.propagation().toNanos(), () -> propagated.remove(name));
+        var _ = eventQueue.after(plan.propagation().toNanos(), () -> propagated.remove(name));
     }
 
     /// Returns the resolver's answer, or null if it has none. The caller accounts for the delay.
@@ -120,7 +120,7 @@ public final class Dns {
 
     /// Returns links that also accept names, and have a cache of their own.
     public Links forClient(Links links) {
-        return new ResolvingLinks(links, plan.clientTtl(), nanos -> {});
+        return new ResolvingLinks(links, plan.clientTtl(), _ -> {});
     }
 
     private void reportIfStale(String name, @Nullable String answer, boolean isFromClientCache) {
@@ -163,7 +163,7 @@ public final class Dns {
             }
             long nanos = delayNanos(host);
             onLookup.accept(nanos);
-            var unused =
+            var _ =
                     eventQueue.after(
                             nanos,
                             () -> {

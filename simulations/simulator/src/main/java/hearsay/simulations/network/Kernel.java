@@ -145,7 +145,7 @@ final class Kernel {
         var bySource = new LinkedHashMap<Object, List<PendingEvent>>();
         var later = new ArrayList<PendingEvent>();
         for (var event : pendingEvents) {
-            var own = bySource.computeIfAbsent(event.source, source -> new ArrayList<>());
+            var own = bySource.computeIfAbsent(event.source, _ -> new ArrayList<>());
             (!own.isEmpty() && own.getFirst().isAccept ? later : own).add(event);
         }
         pendingEvents.clear();

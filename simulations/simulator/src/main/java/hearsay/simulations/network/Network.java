@@ -170,7 +170,7 @@ public final class Network {
     /// Permanently changes the conditions of a route, for example to model a long-distance link.
     /// Healing does not undo it.
     public void changePermanently(NetworkRoute route, UnaryOperator<PathConditions> transform) {
-        permanentRules.add(new Rule.Change(route, rule -> {}, transform));
+        permanentRules.add(new Rule.Change(route, _ -> {}, transform));
         recomputePaths();
     }
 

@@ -15,18 +15,18 @@ public interface NetworkRoute {
     /// Returns whether traffic from one IP to the other is part of this route.
     boolean matches(String fromIp, String toIp);
 
-    NetworkRoute EVERYWHERE = (from, to) -> true;
+    NetworkRoute EVERYWHERE = (_, _) -> true;
 
     /// Matches all traffic sent by the given IPs.
     static NetworkRoute from(Collection<String> ips) {
         var senders = new LinkedHashSet<>(ips);
-        return (from, to) -> senders.contains(from);
+        return (from, _) -> senders.contains(from);
     }
 
     /// Matches all traffic sent to the given IPs.
     static NetworkRoute to(Collection<String> ips) {
         var receivers = new LinkedHashSet<>(ips);
-        return (from, to) -> receivers.contains(to);
+        return (_, to) -> receivers.contains(to);
     }
 
     /// Matches traffic from one group to another, in that direction only.

@@ -75,7 +75,7 @@ final class BeliefRows {
                 nodes.of(change.subject()),
                 belief == null
                         ? UNKNOWN_NODE
-                        : indexByBelief.computeIfAbsent(belief, b -> indexByBelief.size()));
+                        : indexByBelief.computeIfAbsent(belief, _ -> indexByBelief.size()));
     }
 
     private List<?> toRow(BeliefLog.LagChange change) {

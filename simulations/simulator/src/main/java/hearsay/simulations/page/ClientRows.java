@@ -50,9 +50,9 @@ final class ClientRows {
         if (!Buckets.isRequest(operation)) return;
         int bucket = buckets.indexOf(Buckets.lastEventNanos(operation));
         switch (operation.outcome()) {
-            case OperationOutcome.Ok ok -> succeeded[bucket]++;
-            case OperationOutcome.Refused error -> refused[bucket]++;
-            case OperationOutcome.Unknown unknown -> unanswered[bucket]++;
+            case OperationOutcome.Ok _ -> succeeded[bucket]++;
+            case OperationOutcome.Refused _ -> refused[bucket]++;
+            case OperationOutcome.Unknown _ -> unanswered[bucket]++;
         }
     }
 

@@ -50,7 +50,7 @@ final class NodeNumbers {
     /// Returns the number of a node, assigning one if needed.
     int of(String name) {
         if (name.isEmpty() || name.equals(EventLogEntry.WORLD)) return WORLD;
-        return numbers.computeIfAbsent(name, key -> numbers.size());
+        return numbers.computeIfAbsent(name, _ -> numbers.size());
     }
 
     /// Returns the number of a node without assigning one. Clients have no number.

@@ -211,7 +211,7 @@ public final class RunData implements PageData {
                                                     Invariants.evidenceOf(
                                                             verdict.invariant().name()),
                                                     satisfied.evidence()));
-            case InvariantResult.NotExercised none -> json.put("verdict", verdict.label());
+            case InvariantResult.NotExercised _ -> json.put("verdict", verdict.label());
             case InvariantResult.NotObservable hidden ->
                     json.put("verdict", verdict.label()).put("text", hidden.reason());
             case InvariantResult.Unknown unknown ->

@@ -120,10 +120,10 @@ final class TrafficRows {
     }
 
     private int numberOf(MessageContent content) {
-        return contentNumbers.computeIfAbsent(content, unused -> contentNumbers.size());
+        return contentNumbers.computeIfAbsent(content, _ -> contentNumbers.size());
     }
 
     private int lineOf(String text) {
-        return lineNumbers.computeIfAbsent(text, unused -> lineNumbers.size());
+        return lineNumbers.computeIfAbsent(text, _ -> lineNumbers.size());
     }
 }

@@ -71,7 +71,7 @@ final class WorkerRows {
         for (KeyLifetime lifetime : lifetimes)
             lanes.computeIfAbsent(
                             (isOnOneMaster ? "key " : lifetime.master() + " ") + lifetime.key(),
-                            ignored -> new ArrayList<>())
+                            _ -> new ArrayList<>())
                     .add(lifetime);
         return lanes;
     }

@@ -114,8 +114,7 @@ public final class CacheDemo implements Demonstration {
     }
 
     private ReadThrough readThrough(Worker worker) {
-        return new ReadThrough(
-                worker.redis(), worker.world(), keyPrefix(), ttl, id -> load(worker));
+        return new ReadThrough(worker.redis(), worker.world(), keyPrefix(), ttl, _ -> load(worker));
     }
 
     private WriteThrough writeThrough(Worker worker) {

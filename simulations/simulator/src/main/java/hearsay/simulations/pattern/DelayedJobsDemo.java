@@ -48,7 +48,7 @@ public final class DelayedJobsDemo implements Demonstration {
 
     private void work(Worker worker, DelayedJobs jobs, DelayedJobs.Job job) {
         var world = worker.world();
-        try (var unused = worker.begins(RUN_LABEL, NAME, Long.parseLong(job.id()))) {
+        try (var _ = worker.begins(RUN_LABEL, NAME, Long.parseLong(job.id()))) {
             world.sleep(Duration.ofMillis(world.random().nextLong(maxWorkTime.toMillis()) + 1));
         }
         jobs.done(job);

@@ -31,7 +31,7 @@ public final class FencingDemo implements Demonstration {
         var acquired = lock.acquire(Duration.ofSeconds(5));
         if (acquired.isEmpty()) return;
         try (var lease = acquired.get();
-                var holdSpan = worker.begins(HOLD_LABEL, "stock")) {
+                var _ = worker.begins(HOLD_LABEL, "stock")) {
             counter.increment(worker, worker.redis(), lease.number());
         }
     }

@@ -41,7 +41,7 @@ record GuardedCounter(boolean isFenced, Duration maxWorkTime, TimeLimit limit) {
             if (isFenced)
                 incrementFenced(worker, new FencedValue(database, KEY, limit), fencingToken);
             else increment(worker, database);
-        } catch (FencedValue.TooLate e) {
+        } catch (FencedValue.TooLate _) {
             worker.notes("comes too late", KEY, 0);
         }
     }
@@ -59,7 +59,7 @@ record GuardedCounter(boolean isFenced, Duration maxWorkTime, TimeLimit limit) {
         var current = database.call(timeout, "GET", KEY).orThrow();
         long number = current == Reply.Nil.NIL ? 0 : Long.parseLong(current.text());
         simulateWork(worker);
-        var unused = database.call(timeout, "SET", KEY, "" + (number + 1)).orThrow();
+        var _ = database.call(timeout, "SET", KEY, "" + (number + 1)).orThrow();
         worker.notes(UPDATE_LABEL, KEY, number);
     }
 

@@ -34,7 +34,7 @@ public final class LockDemo implements Demonstration {
         var lock = useWatchdog ? lockWithWatchdog : lockWithWatchdog.withoutWatchdog();
         var acquired = lock.acquire(Duration.ofSeconds(5));
         if (acquired.isEmpty()) return;
-        try (var lease = acquired.get()) {
+        try (var _ = acquired.get()) {
             var holdSpan = worker.begins(HOLD_LABEL, NAME);
             world.sleep(Duration.ofMillis(world.random().nextLong(maxWorkTime.toMillis()) + 1));
             holdSpan.end();

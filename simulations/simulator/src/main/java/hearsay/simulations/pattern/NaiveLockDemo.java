@@ -45,13 +45,13 @@ public final class NaiveLockDemo implements Demonstration {
         var incrLock = new LockByIncr(worker.redis(), NAME, ttl);
         var delLock = new LockWithoutOwner(worker.redis(), NAME, ttl);
         var world = worker.world();
-        try (var acquireSpan = worker.begins(ACQUIRE_LABEL, NAME, worker.number())) {
+        try (var _ = worker.begins(ACQUIRE_LABEL, NAME, worker.number())) {
             while (!(usesIncr ? incrLock.tryAcquire() : delLock.tryAcquire())) {
                 worker.notes("is refused", NAME, worker.number());
                 world.sleep(Duration.ofMillis(world.random().nextLong(200) + 1));
             }
         }
-        try (var holdSpan = worker.begins(HOLD_LABEL, NAME, worker.number())) {
+        try (var _ = worker.begins(HOLD_LABEL, NAME, worker.number())) {
             world.sleep(Duration.ofMillis(world.random().nextLong(maxWorkTime.toMillis()) + 1));
         }
         worker.notes(RELEASE_LABEL, NAME, worker.number());

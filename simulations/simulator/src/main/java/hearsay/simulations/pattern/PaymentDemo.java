@@ -32,11 +32,11 @@ public final class PaymentDemo implements Demonstration {
         var keys = new IdempotencyKeys(worker.redis(), world, "paid", timeout, Duration.ofHours(1));
         long order =
                 world.currentTimeMillis() / 1000 - world.random().nextInt(RETRY_WINDOW_SECONDS);
-        var unused = keys.once("" + order, () -> pay(worker, order));
+        var _ = keys.once("" + order, () -> pay(worker, order));
     }
 
     private String pay(Worker worker, long order) {
-        try (var paymentSpan = worker.begins(PAYMENT_LABEL, "order", order)) {
+        try (var _ = worker.begins(PAYMENT_LABEL, "order", order)) {
             var world = worker.world();
             world.sleep(Duration.ofMillis(world.random().nextLong(maxWorkTime.toMillis()) + 1));
             return "receipt " + order;

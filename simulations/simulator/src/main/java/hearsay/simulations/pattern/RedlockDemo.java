@@ -35,7 +35,7 @@ public final class RedlockDemo implements Demonstration {
                 new Redlock(nodes, worker.world(), "stock", ttl).acquire(Duration.ofSeconds(5));
         if (acquired.isEmpty()) return;
         try (var lease = acquired.get();
-                var holdSpan = worker.begins(HOLD_LABEL, "stock")) {
+                var _ = worker.begins(HOLD_LABEL, "stock")) {
             var fencingToken = lease.number();
             if (fencingToken.isPresent())
                 counter.increment(worker, masters.getLast(), fencingToken.getAsLong());

@@ -123,7 +123,7 @@ public final class ScriptedSession implements Demonstration {
             RedisClient master = master(matcher.group(2), worker);
             return connections
                     .computeIfAbsent(
-                            matcher.group(2) + matcher.group(3), key -> master.openSession(""))
+                            matcher.group(2) + matcher.group(3), _ -> master.openSession(""))
                     .call(args);
         } catch (RequestFailed e) {
             return new Reply.Failure("no answer: " + e.getMessage());
@@ -138,7 +138,7 @@ public final class ScriptedSession implements Demonstration {
         String number = arg.substring(NODE_ID_PREFIX.length());
         return nodeIds.computeIfAbsent(
                 Integer.valueOf(number),
-                key -> master(number, worker).call("CLUSTER", "MYID").text());
+                _ -> master(number, worker).call("CLUSTER", "MYID").text());
     }
 
     /// @throws IllegalArgumentException if there is no master with that number

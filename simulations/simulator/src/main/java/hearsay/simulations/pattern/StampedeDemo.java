@@ -40,20 +40,13 @@ public final class StampedeDemo implements Demonstration {
         var redis = worker.redis();
         var world = worker.world();
         var loadTimeout = Duration.ofSeconds(5);
-        var unused =
+        var _ =
                 switch (strategy) {
                     case "lock" ->
-                            new OneLoader(
-                                            redis,
-                                            world,
-                                            "page",
-                                            ttl,
-                                            loadTimeout,
-                                            id -> load(worker))
+                            new OneLoader(redis, world, "page", ttl, loadTimeout, _ -> load(worker))
                                     .get(NAME);
                     case "early-expiry" ->
-                            new EarlyExpiry(redis, world, "page", ttl, id -> load(worker))
-                                    .get(NAME);
+                            new EarlyExpiry(redis, world, "page", ttl, _ -> load(worker)).get(NAME);
                     case "refresh" -> readRefreshed(worker);
                     default ->
                             new CacheAside(redis, world, "page", ttl).get(NAME, () -> load(worker));
@@ -67,8 +60,7 @@ public final class StampedeDemo implements Demonstration {
         var ids = List.of(NAME);
         var page = "";
         try (var pages =
-                new BackgroundRefresh(
-                        worker.redis(), world, "page", ttl, ids, id -> load(worker))) {
+                new BackgroundRefresh(worker.redis(), world, "page", ttl, ids, _ -> load(worker))) {
             for (int i = 0; i < 100; i++) {
                 page = pages.get(NAME);
                 world.sleep(Duration.ofMillis(world.random().nextLong(200)));
@@ -87,7 +79,7 @@ public final class StampedeDemo implements Demonstration {
     }
 
     private String load(Worker worker) {
-        try (var unused = worker.begins(LOAD_LABEL, NAME)) {
+        try (var _ = worker.begins(LOAD_LABEL, NAME)) {
             worker.world().sleep(loadTime);
             return "a page";
         }

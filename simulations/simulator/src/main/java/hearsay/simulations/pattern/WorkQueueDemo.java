@@ -59,7 +59,7 @@ public final class WorkQueueDemo implements Demonstration {
     private void work(Worker worker, WorkQueue queue, WorkQueue.Job job) {
         var world = worker.world();
         long jobId = Long.parseLong(job.text());
-        try (var unused = worker.begins(RUN_LABEL, NAME, jobId)) {
+        try (var _ = worker.begins(RUN_LABEL, NAME, jobId)) {
             world.sleep(Duration.ofMillis(world.random().nextLong(maxWorkTime.toMillis()) + 1));
         }
         worker.notes(FINISH_LABEL, NAME, jobId);

@@ -17,10 +17,10 @@ record CommandResult(int status, String output) {
     static CommandResult of(ProcessBuilder command) throws IOException {
         Process process = command.redirectErrorStream(true).start();
         process.getOutputStream().close();
-        var unused =
+        var _ =
                 process.onExit()
                         .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                        .exceptionally(timeout -> process.destroyForcibly());
+                        .exceptionally(_ -> process.destroyForcibly());
         try (InputStream output = process.getInputStream()) {
             byte[] bytes = output.readNBytes(MAX_OUTPUT_BYTES);
             if (bytes.length == MAX_OUTPUT_BYTES) process.destroyForcibly();

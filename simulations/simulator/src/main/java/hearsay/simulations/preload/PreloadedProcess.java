@@ -76,7 +76,7 @@ final class PreloadedProcess implements ServerProcess {
             listener.close();
             throw e;
         }
-        var unused = process.onExit().thenRun(() -> close(listener));
+        var _ = process.onExit().thenRun(() -> close(listener));
         long periodMillis = turnTimeout.toMillis() / CHECKS_PER_TIMEOUT;
         watch =
                 WATCHDOG.scheduleWithFixedDelay(
@@ -92,7 +92,7 @@ final class PreloadedProcess implements ServerProcess {
             listener.bind(UnixDomainSocketAddress.of(socket));
             return socket;
         }
-        try (var unused = FileChannel.open(workspace)) {
+        try (var _ = FileChannel.open(workspace)) {
             listener.bind(UnixDomainSocketAddress.of(descriptorOf(workspace).resolve(SOCKET_NAME)));
         }
         return new Workspace(workspace).dataDirectory().relativize(socket);
@@ -104,7 +104,7 @@ final class PreloadedProcess implements ServerProcess {
             for (Path descriptor : descriptors) {
                 try {
                     if (Files.readSymbolicLink(descriptor).equals(directory)) return descriptor;
-                } catch (NoSuchFileException closed) {
+                } catch (NoSuchFileException _) {
                     // Another thread has closed this descriptor since it was listed.
                 }
             }
@@ -153,7 +153,7 @@ final class PreloadedProcess implements ServerProcess {
     public ByteChannel accept() throws IOException {
         try (SocketChannel connection = watched(listener::accept)) {
             return openPipes(connection);
-        } catch (ClosedChannelException exited) {
+        } catch (ClosedChannelException _) {
             throw new ServerException("it exited before its first turn. " + readOutput().strip());
         }
     }

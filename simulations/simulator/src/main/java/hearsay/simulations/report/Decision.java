@@ -188,7 +188,7 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
                             ? "every " + (isChoice() ? "setting" : "case")
                             : String.join(" or ", labels);
             clausesByRows
-                    .computeIfAbsent(where, unused -> new ArrayList<>())
+                    .computeIfAbsent(where, _ -> new ArrayList<>())
                     .add(Harms.describeWorst(harm, runs) + describeMildest(harm, harmed));
         }
         return clausesByRows.entrySet().stream()
@@ -216,7 +216,7 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
                         "approved",
                         results.approved().stream()
                                 .map(Candidate::settings)
-                                .filter(unused -> !results.verdict().limits().isEmpty())
+                                .filter(_ -> !results.verdict().limits().isEmpty())
                                 .toList())
                 .put("recommended", recommended().stream().map(Candidate::settings).toList())
                 .put("headings", headings())
@@ -424,23 +424,21 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
                                         candidate.cases().size() > 1 ? " of the worst case" : "",
                                         limit.text(),
                                         Share.formatPercent(Share.roundUp(weakest.maxShare())));
-                labelsByRisk
-                        .computeIfAbsent(risk, unused -> new ArrayList<>())
-                        .add(candidate.label());
+                labelsByRisk.computeIfAbsent(risk, _ -> new ArrayList<>()).add(candidate.label());
             }
         for (Candidate candidate : results.approved())
             for (MetricId metric : List.of(MetricId.OUTAGE, MetricId.LOST_WRITES))
                 describeUnlimited(candidate, metric)
                         .ifPresent(risk ->
                                 labelsByRisk
-                                        .computeIfAbsent(risk, unused -> new ArrayList<>())
+                                        .computeIfAbsent(risk, _ -> new ArrayList<>())
                                         .add(candidate.label()));
         for (Candidate candidate : results.approved())
             SweepFindings.recoveryOf(candidate.cases())
                     .atOtherCapacities()
                     .ifPresent(risk ->
                             labelsByRisk
-                                    .computeIfAbsent(risk, unused -> new ArrayList<>())
+                                    .computeIfAbsent(risk, _ -> new ArrayList<>())
                                     .add(candidate.label()));
         return SweepFindings.toLines(labelsByRisk);
     }

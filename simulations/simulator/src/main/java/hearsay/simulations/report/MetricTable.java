@@ -35,7 +35,7 @@ public final class MetricTable {
                 double value = part.applyAsDouble(metric.reading());
                 if (!Double.isNaN(value))
                     distributions
-                            .computeIfAbsent(metric.id(), id -> new Distribution())
+                            .computeIfAbsent(metric.id(), _ -> new Distribution())
                             .add(value, run.seed());
             }
         return distributions;

@@ -95,7 +95,7 @@ public final class OutputDirectory {
     }
 
     private static OwnedFiles filesOf(Path directory) {
-        return filesOf(directory, file -> false);
+        return filesOf(directory, _ -> false);
     }
 
     private static OwnedFiles filesOf(Path directory, Predicate<Path> isInput) {
@@ -266,7 +266,7 @@ public final class OutputDirectory {
             try {
                 for (var command : log.find(CommandFilter.ANY))
                     out.append(OperationFormatter.of(command)).append('\n');
-            } catch (IllegalStateException full) {
+            } catch (IllegalStateException _) {
                 out.append("The command log is full; raise command-log in the scenario.\n");
             }
         }

@@ -54,7 +54,7 @@ record PointEstimate(MetricId metric, VariantResults point, Optional<VariantResu
                                 metric.unit().format(each.value())
                                         + (isNarrow(point) ? "" : " or worse"))
                         .orElse(isNeverNeeded ? "not needed" : "not measured"),
-                estimate.filter(unused -> isNarrow(point)).map(this::describeInterval).orElse(""),
+                estimate.filter(_ -> isNarrow(point)).map(this::describeInterval).orElse(""),
                 point.runs().isEmpty() || isNeverNeeded
                         ? "-"
                         : Long.toString(point.worstSeed(metric)),

@@ -255,7 +255,7 @@ record SweepAnswer(Decision decision, List<MetricId> metrics) {
                                 .or(() -> new SweepFindings(results()).describeOwnErrors(point))
                                 .ifPresent(cause ->
                                         labelsByCause
-                                                .computeIfAbsent(cause, unused -> new ArrayList<>())
+                                                .computeIfAbsent(cause, _ -> new ArrayList<>())
                                                 .add(point.label())));
         return SweepFindings.toLines(labelsByCause).stream().limit(MAX_CAUSES).toList();
     }

@@ -52,7 +52,7 @@ public record SweepFindings(Results results) {
             }
             problems.forEach(problem ->
                     labelsByProblem
-                            .computeIfAbsent(problem, unused -> new ArrayList<>())
+                            .computeIfAbsent(problem, _ -> new ArrayList<>())
                             .add(point.label()));
         }
         return toLines(labelsByProblem);
@@ -128,9 +128,7 @@ public record SweepFindings(Results results) {
         Map<String, List<Long>> seedsByProblem = new LinkedHashMap<>();
         for (SeedResult run : point.runs())
             for (String problem : problemsOf(run.verdict()))
-                seedsByProblem
-                        .computeIfAbsent(problem, unused -> new ArrayList<>())
-                        .add(run.seed());
+                seedsByProblem.computeIfAbsent(problem, _ -> new ArrayList<>()).add(run.seed());
         List<String> sentences = new ArrayList<>();
         seedsByProblem.forEach((problem, seeds) ->
                 sentences.add(

@@ -54,7 +54,7 @@ final class SweepPlot {
         for (var parser : parsers)
             try {
                 return ticks.stream().map(parser::applyAsDouble).toList();
-            } catch (IllegalArgumentException otherKind) {
+            } catch (IllegalArgumentException _) {
                 // The next parser may read them.
             }
         List<String> distinct = ticks.stream().distinct().toList();

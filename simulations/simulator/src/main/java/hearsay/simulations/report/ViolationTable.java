@@ -22,7 +22,7 @@ public final class ViolationTable {
         for (SeedResult summary : summaries)
             for (InvariantResult verdict : summary.failedVerdicts())
                 (verdict instanceof InvariantResult.Violated ? violated : unknown)
-                        .computeIfAbsent(verdict.invariant().name(), invariant -> new ArrayList<>())
+                        .computeIfAbsent(verdict.invariant().name(), _ -> new ArrayList<>())
                         .add(summary.seed());
     }
 

@@ -102,7 +102,7 @@ final class Assumptions {
         List<String> changes = new ArrayList<>(describeSlowFailovers(runs));
         changes.addAll(runs.newDamage());
         changes.addAll(
-                runs.turnedLimits((was, is) ->
+                runs.turnedLimits((_, is) ->
                         is.outcome() == Outcome.VIOLATED
                                 && !Symptom.isExceeded(is.limit(), first)));
         return changes.isEmpty()

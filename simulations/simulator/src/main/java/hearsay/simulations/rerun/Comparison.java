@@ -38,7 +38,7 @@ record Comparison(
 
     /// Returns whether the changed runs decide every limit that the first ones have decided.
     boolean decidesAsMuch() {
-        return isConclusive() && turnedLimits((was, is) -> !isDecided(is)).isEmpty();
+        return isConclusive() && turnedLimits((_, is) -> !isDecided(is)).isEmpty();
     }
 
     /// A limit on a failover that no run needed is no open question.

@@ -83,7 +83,7 @@ final class LongerRun {
         if (before.verdict().outcome() == Outcome.UNDECIDED
                 && after.verdict().outcome() == Outcome.PASSED)
             clauses.add("the undecided invariants hold");
-        clauses.addAll(runs.turnedLimits((was, is) -> was.outcome() == Outcome.UNDECIDED));
+        clauses.addAll(runs.turnedLimits((was, _) -> was.outcome() == Outcome.UNDECIDED));
         clauses.addAll(runs.newDamage());
         if (clauses.isEmpty())
             return new Trial.Finding(false, condition + ", nothing more is decided.");

@@ -148,7 +148,7 @@ public record Rerunner(
             finished =
                     (variants.isEmpty() ? List.<VariantResults>of() : runner.run(variants))
                             .iterator();
-        } catch (OutOfMemoryError | InvalidScenarioException e) {
+        } catch (OutOfMemoryError | InvalidScenarioException _) {
             // The first runs have their answer, which a second one must not take from them.
             return new SecondRuns(results, trials, "");
         }
@@ -180,7 +180,7 @@ public record Rerunner(
         var all = new TreeMap<>(settings);
         all.putAll(trial.settings());
         Scenario scenario = loader.apply(all);
-        var unused = MemoryEstimate.forCurrentJvm().maxWorlds(scenario);
+        var _ = MemoryEstimate.forCurrentJvm().maxWorlds(scenario);
         return scenario;
     }
 

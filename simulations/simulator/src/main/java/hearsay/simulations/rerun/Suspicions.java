@@ -209,7 +209,7 @@ final class Suspicions {
             return new Trial.Finding(false, condition + ", a run is inconclusive.");
         List<String> changes =
                 Stream.of(
-                                runs.turnedLimits((was, is) -> Comparison.isDecided(is)),
+                                runs.turnedLimits((_, is) -> Comparison.isDecided(is)),
                                 runs.newDamage(),
                                 amounts,
                                 runs.avoidedDamage(),

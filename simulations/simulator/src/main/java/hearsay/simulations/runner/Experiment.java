@@ -48,7 +48,7 @@ public final class Experiment {
     private final List<Variant> variants;
     private boolean isChoice;
     private boolean keepsRuns = true;
-    private Predicate<SeedResult> isLast = run -> false;
+    private Predicate<SeedResult> isLast = _ -> false;
     private int maxThreads = WorldPool.CORES;
     private Listener listener = new Listener() {};
     private Optional<RunJournal> journal = Optional.empty();
@@ -61,7 +61,7 @@ public final class Experiment {
 
     public Experiment(List<Variant> variants) {
         this.variants = List.copyOf(variants);
-        variants.forEach(variant -> runs.add(new TreeMap<>()));
+        variants.forEach(_ -> runs.add(new TreeMap<>()));
     }
 
     /// Runs one seed of each scenario, and returns all that was recorded. [Verdict#of(RunResult)]
@@ -81,7 +81,7 @@ public final class Experiment {
             RunProgress own = index == 0 ? progress : new RunProgress();
             variants.add(
                     Variant.of(scenario, SeedRange.of(seed, 1))
-                            .simulatedBy(unused -> {
+                            .simulatedBy(_ -> {
                                 RunResult run = ScenarioRun.runRecorded(scenario, seed, own);
                                 recorded.put(index, run);
                                 return SeedResult.of(run);
@@ -185,7 +185,7 @@ public final class Experiment {
                     number -> {
                         try {
                             if (!isCrowded.get()) task.accept(number);
-                        } catch (OutOfMemoryError e) {
+                        } catch (OutOfMemoryError _) {
                             isCrowded.set(true);
                         }
                     });

@@ -20,7 +20,7 @@ public final class LocalExplorer implements Explorer {
             pool.forEachSeed(
                     0,
                     threads,
-                    thread -> {
+                    _ -> {
                         for (var probe = exploration.next();
                                 probe.isPresent();
                                 probe = exploration.next())

@@ -38,7 +38,7 @@ public record Results(List<VariantResults> variants, boolean isChoice) {
         if (variants.size() < 2) return combined;
         Map<String, List<Doubt>> byLabel = new LinkedHashMap<>();
         for (VariantResults each : variants)
-            byLabel.computeIfAbsent(each.label(), unused -> new ArrayList<>())
+            byLabel.computeIfAbsent(each.label(), _ -> new ArrayList<>())
                     .addAll(each.verdict().doubts());
         return combined.attributedTo(byLabel)
                 .withDoubts(SweepDoubts.of(candidates()), first().scenario().criteria());

@@ -128,8 +128,8 @@ public final class RunJournal {
         } else if (keys.contains(key)) {
             try {
                 SeedResult run = JSON.readValue(fields[3], SeedResult.class);
-                saved.computeIfAbsent(key, unused -> new TreeMap<>()).putIfAbsent(run.seed(), run);
-            } catch (IOException e) {
+                saved.computeIfAbsent(key, _ -> new TreeMap<>()).putIfAbsent(run.seed(), run);
+            } catch (IOException _) {
                 damagedCount++;
             }
         } else if (keys.stream().anyMatch(own -> own.scenario.equals(key.scenario))) {

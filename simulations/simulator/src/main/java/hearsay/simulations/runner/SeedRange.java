@@ -25,7 +25,7 @@ public record SeedRange(long from, long to) {
     public static long parseSeed(String text) {
         try {
             return Long.parseLong(text.strip());
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw new IllegalArgumentException(
                     "'%s' is not a seed; expected an integer or a range such as 1..100"
                             .formatted(text));

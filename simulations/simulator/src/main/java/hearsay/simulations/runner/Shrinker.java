@@ -125,7 +125,7 @@ public final class Shrinker {
             case When.At at -> at.time().compareTo(duration) <= 0;
             case When.Every every -> every.until().compareTo(duration) <= 0;
             case When.Between between -> between.until().compareTo(duration) <= 0;
-            case When.On on -> true;
+            case When.On _ -> true;
         };
     }
 

@@ -34,9 +34,7 @@ final class SweepDoubts {
                             .filter(hash -> hash != 0)
                             .toList();
             if (!hashes.isEmpty())
-                labelsByHashes
-                        .computeIfAbsent(hashes, unused -> new ArrayList<>())
-                        .add(point.label());
+                labelsByHashes.computeIfAbsent(hashes, _ -> new ArrayList<>()).add(point.label());
         }
         return labelsByHashes.values().stream()
                 .filter(labels -> labels.size() > 1)

@@ -144,7 +144,7 @@ record SweptSetting(
     private Optional<Scenario> tryLoad(SortedMap<String, String> settings) {
         try {
             return Optional.of(loader.apply(settings));
-        } catch (InvalidScenarioException invalid) {
+        } catch (InvalidScenarioException _) {
             return Optional.empty();
         }
     }

@@ -60,7 +60,7 @@ public final class CooperativeScheduler implements AutoCloseable {
         var worker = currentWorker();
         var future = stage.toCompletableFuture();
         if (!future.isDone()) {
-            var unused = stage.whenComplete((result, failure) -> resumeAfter(0, worker));
+            var _ = stage.whenComplete((_, _) -> resumeAfter(0, worker));
             worker.yieldTurn();
         }
         return future.join();
@@ -87,13 +87,13 @@ public final class CooperativeScheduler implements AutoCloseable {
     private void unwind(WorkerThread worker) {
         try {
             switchTo(worker);
-        } catch (IllegalStateException e) {
+        } catch (IllegalStateException _) {
             worker.thread.thread().interrupt();
         }
     }
 
     private void resumeAfter(long nanos, WorkerThread worker) {
-        var unused =
+        var _ =
                 eventQueue.after(
                         nanos,
                         () ->

@@ -76,7 +76,7 @@ public final class HeapGuard {
 
     private static synchronized void onCollection() {
         canary = new WeakReference<>(new Object());
-        var unused = sharedReserve.get();
+        var _ = sharedReserve.get();
         if (!isOldGenerationFull()) {
             windowStartMillis = NO_WINDOW;
             return;

@@ -72,7 +72,7 @@ final class VirtualTurnThread extends TurnThread {
                                     int.class,
                                     Runnable.class);
             return method.trySetAccessible() ? method : null;
-        } catch (ReflectiveOperationException e) {
+        } catch (ReflectiveOperationException _) {
             return null;
         }
     }

@@ -76,7 +76,7 @@ final class ClientHosts {
                 List.of(new Endpoint(service.primaryHost(), ManagedService.PRIMARY_PORT)),
                 null,
                 client -> new Ports(links.track(ports(client).links()), loop),
-                address -> links.replyingNode(),
+                _ -> links.replyingNode(),
                 0,
                 Login.ofClients(world.plan()).applyTo(ConnectionSettings.DEFAULT),
                 new Endpoint(ManagedService.RELAY_IP, ManagedService.READER_PORT),

@@ -102,7 +102,7 @@ public interface ClusterReader {
     static ClusterReader load() {
         return ServiceLoader.load(ClusterReader.class, ClusterReader.class.getClassLoader())
                 .findFirst()
-                .orElse((files, locationsFile, firstPort, targets) -> {
+                .orElse((files, _, _, _) -> {
                     throw new IllegalArgumentException(
                             "this program cannot read "
                                     + files.getFirst()

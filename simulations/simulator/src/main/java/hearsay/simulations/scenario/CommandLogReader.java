@@ -50,7 +50,7 @@ final class CommandLogReader {
     }
 
     private static Optional<CommandFilter> readFilter(ScenarioSection section) {
-        var unused = section.required("command", "", Function.identity());
+        var _ = section.required("command", "", Function.identity());
         Map<String, String> options = section.texts(FILTER_KEYS);
         section.close();
         return section.build(() -> ClientFaultSyntax.parseFilter(options));

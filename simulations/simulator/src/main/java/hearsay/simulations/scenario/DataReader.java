@@ -146,7 +146,7 @@ final class DataReader {
     static long parseCount(String text) {
         try {
             return new BigDecimal(text.strip()).longValueExact();
-        } catch (NumberFormatException | ArithmeticException e) {
+        } catch (NumberFormatException | ArithmeticException _) {
             throw new IllegalArgumentException(
                     "'" + text + "' is not a whole number; expected one as in 5000000 or 5e6");
         }

@@ -97,7 +97,7 @@ final class DirectiveReader {
                                 "databases must be below 1000000, but was " + values.getLast());
             else
                 findError(name, values, Optional.empty())
-                        .flatMap(error -> findError(name, values, effective))
+                        .flatMap(_ -> findError(name, values, effective))
                         .ifPresent(error ->
                                 section.errors().addForModel(section.originOf(key), error));
         }
@@ -155,7 +155,7 @@ final class DirectiveReader {
                 SentinelPlan.NONE.withOptions(options).monitorConfig("master", "10.0.0.1", 6379);
         try {
             SentinelConf.read(
-                    RedisConf.readSentinel(commandLine(text), ConfigFiles.NONE, command -> true),
+                    RedisConf.readSentinel(commandLine(text), ConfigFiles.NONE, _ -> true),
                     SentinelMachine.NONE);
             return Optional.empty();
         } catch (ConfigException e) {

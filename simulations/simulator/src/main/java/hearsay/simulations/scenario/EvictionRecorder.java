@@ -50,7 +50,7 @@ final class EvictionRecorder {
 
     private void samplePeriodically() {
         sample();
-        var unused = world.eventQueue().after(SAMPLE_NANOS, this::samplePeriodically);
+        var _ = world.eventQueue().after(SAMPLE_NANOS, this::samplePeriodically);
     }
 
     /// Reads the counters that the real servers have reported last.

@@ -94,7 +94,7 @@ public final class FaultEffects {
                     scheduled.fault() instanceof Fault.Random
                             ? " " + FaultFormatter.keyword(attempt.injection().fault())
                             : "";
-            byKind.computeIfAbsent(name + choice, key -> new ArrayList<>()).add(attempt);
+            byKind.computeIfAbsent(name + choice, _ -> new ArrayList<>()).add(attempt);
         }
         int gapCount = gaps.size();
         byKind.forEach((kind, own) -> {
@@ -115,8 +115,8 @@ public final class FaultEffects {
 
     private static String describeMiss(Fault fault) {
         return switch (fault) {
-            case Fault.Client client -> "never matched a command";
-            case Fault.ManagedFailover failover -> "did not replace the master";
+            case Fault.Client _ -> "never matched a command";
+            case Fault.ManagedFailover _ -> "did not replace the master";
             default -> "hit no node";
         };
     }
@@ -128,11 +128,11 @@ public final class FaultEffects {
                 attempts.size() >= MIN_FUTILE_RANDOM_ORDERS
                         && attempts.stream().allMatch(each -> each.injection().hits() == 0);
         return switch (attempts.getFirst().injection().fault()) {
-            case Fault.ManualFailover failover -> isMissing || isAlwaysRefused;
-            case Fault.Reshard reshard -> effective.isEmpty();
-            case Fault.HoldMessages hold -> !isRandom(attempts.getFirst().scheduled());
+            case Fault.ManualFailover _ -> isMissing || isAlwaysRefused;
+            case Fault.Reshard _ -> effective.isEmpty();
+            case Fault.HoldMessages _ -> !isRandom(attempts.getFirst().scheduled());
             // A scenario may show that a command has been switched off.
-            case Fault.Order order ->
+            case Fault.Order _ ->
                     !scenario.world().directives().containsKey("rename-command")
                             && attempts.stream()
                                     .allMatch(each -> isFollowedBy(each, misspeltCommands, true));

@@ -242,7 +242,7 @@ final class FaultReader {
         ManagedPlan.checkMode(oldConnections, plan.usesDns());
         boolean isReplica =
                 switch (target) {
-                    case TargetSelector.ReplicaOf replica -> true;
+                    case TargetSelector.ReplicaOf _ -> true;
                     case TargetSelector.Any any -> any.role() == TargetSelector.Role.REPLICA;
                     case TargetSelector.All all -> all.role() == TargetSelector.Role.REPLICA;
                     default -> false;

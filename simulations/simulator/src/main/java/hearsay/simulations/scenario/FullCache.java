@@ -30,7 +30,7 @@ record FullCache(WorldPlan world, DataPlan data) {
     static double remainingGrowth(Scenario scenario) {
         return Study.of(scenario)
                 .filter(Study.MEMORY::equals)
-                .flatMap(study -> withRoom(scenario.world()))
+                .flatMap(_ -> withRoom(scenario.world()))
                 .filter(cache -> cache.evicts() && cache.data.size() >= cache.largestSize())
                 .map(cache -> (double) cache.fullSize() / cache.data.size())
                 .orElse(1.0);

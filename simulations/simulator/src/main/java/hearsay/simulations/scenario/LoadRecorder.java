@@ -98,7 +98,7 @@ final class LoadRecorder {
                     faultTicks.set(Series.tickOf(lastFaultNanos()));
                     sampleNextTick(host, shard, load, spell);
                 };
-        var unused = world.eventQueue().at((tick + 1) * Series.TICK_NANOS, sample);
+        var _ = world.eventQueue().at((tick + 1) * Series.TICK_NANOS, sample);
     }
 
     private ShardLoad shardOf(int slot) {

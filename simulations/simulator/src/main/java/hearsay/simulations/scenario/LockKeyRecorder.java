@@ -50,7 +50,7 @@ final class LockKeyRecorder {
     LockKeyRecorder(World world, WorkerRecords records) {
         this.world = world;
         this.records = records;
-        var unused =
+        var _ =
                 world.eventLog()
                         .subscribe(WorldEvent.WORKER_BEGINS, entry -> claim(entry.source()));
         sampleRepeatedly();
@@ -71,7 +71,7 @@ final class LockKeyRecorder {
 
     private void sampleRepeatedly() {
         sample();
-        var unused = world.eventQueue().after(PERIOD_NANOS, this::sampleRepeatedly);
+        var _ = world.eventQueue().after(PERIOD_NANOS, this::sampleRepeatedly);
     }
 
     private void sample() {
@@ -97,7 +97,7 @@ final class LockKeyRecorder {
         presentKeys.add(id);
         TrackedKey tracked =
                 liveKeys.computeIfAbsent(
-                        id, ignored -> new TrackedKey(key, host.name(), world.nanos(), ttlMillis));
+                        id, _ -> new TrackedKey(key, host.name(), world.nanos(), ttlMillis));
         tracked.expiresNanos = world.nanos() + ttlMillis * 1_000_000;
     }
 

@@ -166,7 +166,7 @@ final class NodesReader {
                                     .formatted(key, firstPort, next));
             return;
         }
-        var builder = builders.computeIfAbsent(port, unusedKey -> new NodeBuilder());
+        var builder = builders.computeIfAbsent(port, _ -> new NodeBuilder());
         ScenarioSection node = nodes.section(key);
         if (node.has("slots")) {
             builder.slots = Optional.of(node.read("slots", SlotSet.EMPTY, NodesReader::parseSlots));

@@ -105,7 +105,7 @@ final class OldQuantifiers {
         if (!file.getName().equals("story.conf") || !figures.isFile()) return Optional.empty();
         try {
             return Optional.of(ConfigFactory.parseFile(figures).getInt("hashFormat"));
-        } catch (ConfigException notOfOneRun) {
+        } catch (ConfigException _) {
             return Optional.empty();
         }
     }

@@ -25,7 +25,7 @@ final class OriginSyntax {
         Map<Origin, List<String>> names = new TreeMap<>();
         config.origins()
                 .forEach((name, origin) ->
-                        names.computeIfAbsent(origin, unused -> new ArrayList<>())
+                        names.computeIfAbsent(origin, _ -> new ArrayList<>())
                                 .add(ConfigUtil.quoteString(name)));
         List<String> fields = new ArrayList<>();
         names.forEach((origin, list) -> fields.add(ScenarioSection.keyword(origin) + " = " + list));

@@ -219,9 +219,9 @@ final class PatternReader {
             case TargetSelector.Port node -> isSentinel(node.port()) == isSentinel;
             case TargetSelector.All all -> mayBe(all.role(), isSentinel);
             case TargetSelector.Any any -> mayBe(any.role(), isSentinel);
-            case TargetSelector.OnlyMaster master -> !isSentinel;
-            case TargetSelector.MasterOf master -> !isSentinel;
-            case TargetSelector.ReplicaOf replica -> !isSentinel;
+            case TargetSelector.OnlyMaster _ -> !isSentinel;
+            case TargetSelector.MasterOf _ -> !isSentinel;
+            case TargetSelector.ReplicaOf _ -> !isSentinel;
             default -> true;
         };
     }

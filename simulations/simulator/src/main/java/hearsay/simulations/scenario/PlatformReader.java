@@ -123,7 +123,7 @@ final class PlatformReader {
         section.close();
         return section.build(
                         () -> new Probe(check, initialDelay, period, timeout, failures, successes))
-                .filter(probe -> !isAbsent);
+                .filter(_ -> !isAbsent);
     }
 
     private static PreStop parsePreStop(String text) {

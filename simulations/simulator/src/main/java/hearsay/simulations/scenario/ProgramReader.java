@@ -66,7 +66,7 @@ final class ProgramReader {
                             end,
                             connection);
             if (program.code() instanceof Program.Loaded) {
-                var unused = program.instantiate();
+                var _ = program.instantiate();
             }
             return program;
         });

@@ -12,6 +12,6 @@ public record ReadOptions(boolean isForRealServers, Consumer<Path> fileCheck) {
 
     /// Returns the options with which any file may be read.
     public static ReadOptions of(boolean isForRealServers) {
-        return new ReadOptions(isForRealServers, file -> {});
+        return new ReadOptions(isForRealServers, _ -> {});
     }
 }

@@ -45,7 +45,7 @@ public final class RealServers {
                 programs.stream().anyMatch(Optional::isPresent)
                         ? withoutOptionalData(modelled)
                         : modelled;
-        var unused = probeNamed(scenario);
+        var _ = probeNamed(scenario);
         List<ServerVersion> targets = upgradeTargets(scenario);
         ServerPlan servers =
                 (programs.isEmpty() ? ServerPlan.MODEL : assign(programs, targets))
@@ -98,7 +98,7 @@ public final class RealServers {
         var problems = new ArrayList<String>();
         for (ServerProgram program : servers.programs()) {
             try {
-                var unused = program.release();
+                var _ = program.release();
             } catch (ServerException e) {
                 problems.add("server: " + e.getMessage());
             }

@@ -109,7 +109,7 @@ public record RunCoverageCheck(
         for (InvariantResult result : findings.verdicts()) {
             if (!result.invariant().name().equals(name)) continue;
             return switch (result) {
-                case InvariantResult.NotExercised none ->
+                case InvariantResult.NotExercised _ ->
                         Optional.of(
                                 "the run had no %s that it applies to"
                                         .formatted(Invariants.evidenceOf(name)));

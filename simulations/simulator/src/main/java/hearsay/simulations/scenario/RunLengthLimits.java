@@ -29,8 +29,8 @@ final class RunLengthLimits {
                         checkRepetitions(gap, from, min(until, duration));
                 case When.Between(var from, var until, var meanGap) ->
                         checkRepetitions(meanGap, from, min(until, duration));
-                case When.At at -> {}
-                case When.On on -> {}
+                case When.At _ -> {}
+                case When.On _ -> {}
             }
         }
     }

@@ -273,7 +273,7 @@ public final class ScenarioFile {
         places.ifPresent(options.fileCheck());
         return copies.computeIfAbsent(
                 List.of(files, places, firstPort, targets),
-                unused ->
+                _ ->
                         ClusterReader.load()
                                 .checking(options.fileCheck())
                                 .read(files, places, firstPort, targets));

@@ -180,7 +180,7 @@ public final class ScenarioRun {
     /// Runs a scenario with processes that deviate from Redis' rules, to test whether the
     /// invariants detect it.
     public static RunResult of(Scenario scenario, long seed, ProcessBehavior behavior) {
-        return run(scenario, seed, behavior, run -> {}, new RunProgress());
+        return run(scenario, seed, behavior, _ -> {}, new RunProgress());
     }
 
     /// Runs a scenario with another monitor.
@@ -264,7 +264,7 @@ public final class ScenarioRun {
                     try {
                         if (!moment.isNegative()) run.world.interruptAt(nanos);
                         run.execute();
-                    } catch (InterruptedRunException reached) {
+                    } catch (InterruptedRunException _) {
                         return action.apply(run.world, run.testbed);
                     }
                     if (!moment.isNegative() && nanos <= run.world.nanos()) {
@@ -345,7 +345,7 @@ public final class ScenarioRun {
     private record Finished(RunResult result, Optional<LoadReruns.Trial> trial, long hashBefore) {
         Optional<LoadReruns> rerunsOf(
                 ScaledScenario scaled, ProcessBehavior behavior, RunProgress progress) {
-            return trial.filter(unused -> RecoveryWatch.needsReruns(scaled.written()))
+            return trial.filter(_ -> RecoveryWatch.needsReruns(scaled.written()))
                     .map(first ->
                             new LoadReruns(
                                     scaled,
@@ -449,7 +449,7 @@ public final class ScenarioRun {
     }
 
     private static World createWorld(ScaledScenario scaled, long seed, ProcessBehavior behavior) {
-        var unused = MemoryEstimate.forCurrentJvm().maxWorlds(scaled.written());
+        var _ = MemoryEstimate.forCurrentJvm().maxWorlds(scaled.written());
         return new World(
                 scaled.simulated().world(),
                 seed,

@@ -188,8 +188,7 @@ final class StepReader {
             throw new IllegalArgumentException(
                     "send: a command goes to each selected node; expected 'and' in place of 'or'");
         if (!send.client().isEmpty()
-                && !clients.computeIfAbsent(send.client(), name -> send.nodes())
-                        .equals(send.nodes()))
+                && !clients.computeIfAbsent(send.client(), _ -> send.nodes()).equals(send.nodes()))
             throw new IllegalArgumentException(
                     "the client '%s' has one connection; expected the same 'send' as in its first step, or another client"
                             .formatted(send.client()));

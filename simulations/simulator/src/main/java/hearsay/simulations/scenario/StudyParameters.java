@@ -64,7 +64,7 @@ final class StudyParameters {
             var fragmentation = data.readings().get(DataKey.FRAGMENTATION);
             return data.size() * (fragmentation == null ? 1 : fragmentation.value())
                     > Quantities.parseBytes(limit);
-        } catch (IllegalArgumentException reportedWithTheWorld) {
+        } catch (IllegalArgumentException _) {
             return false;
         }
     }

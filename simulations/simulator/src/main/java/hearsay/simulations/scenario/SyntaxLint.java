@@ -269,7 +269,7 @@ final class SyntaxLint {
         try {
             parser.accept(value);
             return true;
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return false;
         }
     }

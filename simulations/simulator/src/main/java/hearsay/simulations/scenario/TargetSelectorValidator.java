@@ -30,21 +30,21 @@ final class TargetSelectorValidator {
                                             + " to "
                                             + world.lastPort())
                             : Optional.empty();
-            case TargetSelector.Named named ->
+            case TargetSelector.Named _ ->
                     Optional.of(
                             "the nodes are %s to %s, and a scenario cannot name them by ID or address; expected %s"
                                     .formatted(
                                             world.firstPort(),
                                             world.lastPort(),
                                             TargetSelectorText.SCENARIO_FORMS));
-            case TargetSelector.OnlyMaster master ->
+            case TargetSelector.OnlyMaster _ ->
                     world.masters() == 1
                             ? Optional.empty()
                             : Optional.of(
                                     "there are %s masters; expected 'master of slot N' or 'any master'"
                                             .formatted(world.masters()));
-            case TargetSelector.MasterOf master -> Optional.empty();
-            case TargetSelector.ReplicaOf replica -> requireReplicas(world);
+            case TargetSelector.MasterOf _ -> Optional.empty();
+            case TargetSelector.ReplicaOf _ -> requireReplicas(world);
             case TargetSelector.Any any -> checkCount(any, world);
             case TargetSelector.All all ->
                     switch (all.role()) {
@@ -68,14 +68,14 @@ final class TargetSelectorValidator {
                     locationNames(area, world).isEmpty()
                             ? Optional.of(NO_ZONES)
                             : validate(nodes, world, hasPreviousTarget);
-            case TargetSelector.Minority minority ->
+            case TargetSelector.Minority _ ->
                     world.masters() < 3
                             ? Optional.of(
                                     "any one of "
                                             + world.masters()
                                             + " masters is needed for a majority")
                             : Optional.empty();
-            case TargetSelector.Majority majority -> Optional.empty();
+            case TargetSelector.Majority _ -> Optional.empty();
             case TargetSelector.Link(var left, var right) ->
                     validate(left, world, hasPreviousTarget)
                             .or(() -> validate(right, world, hasPreviousTarget));
@@ -86,11 +86,11 @@ final class TargetSelectorValidator {
                             .flatMap(selector ->
                                     validate(selector, world, hasPreviousTarget).stream())
                             .findFirst();
-            case TargetSelector.It it ->
+            case TargetSelector.It _ ->
                     hasPreviousTarget
                             ? Optional.empty()
                             : Optional.of("no earlier fault or event defines it");
-            case TargetSelector.Winner winner -> requireReplicas(world);
+            case TargetSelector.Winner _ -> requireReplicas(world);
         };
     }
 

@@ -193,7 +193,7 @@ record WorkloadFootprint(Workload load, WorldPlan world) {
 
     private double weightOfRank(double rank) {
         return switch (load.distribution()) {
-            case KeyDistribution.Uniform uniform -> 1;
+            case KeyDistribution.Uniform _ -> 1;
             case KeyDistribution.Zipf(double exponent) -> Math.pow(rank, -exponent);
             case KeyDistribution.Hot(double fraction) ->
                     (1 - fraction) / load.keys() + (rank == 1 ? fraction : 0);

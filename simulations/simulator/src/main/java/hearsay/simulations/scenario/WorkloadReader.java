@@ -194,7 +194,7 @@ final class WorkloadReader {
 
     static String formatDistribution(KeyDistribution keys) {
         return switch (keys) {
-            case KeyDistribution.Uniform uniform -> "uniform";
+            case KeyDistribution.Uniform _ -> "uniform";
             case KeyDistribution.Zipf zipf -> "zipf " + zipf.exponent();
             case KeyDistribution.Hot hot -> "hot " + hot.fraction();
         };

@@ -97,7 +97,7 @@ final class WorldReader {
         List<ObservedNode> modelNodes = model.nodes();
         Optional<SentinelGroup> group = model.group();
         int masters = group.isPresent() ? 1 : statedMasters;
-        Optional<SentinelGroup> listed = group.filter(unused -> !model.listsNoMembers());
+        Optional<SentinelGroup> listed = group.filter(_ -> !model.listsNoMembers());
         int replicas = listed.map(real -> real.priorities().size()).orElse(statedReplicas);
         var zones = world.read("zones", ClusterModelReader.zones(model), WorldReader::parseZones);
         var version =

@@ -101,9 +101,9 @@ final class BlindSpots {
             case Delays(long nanos) -> ofNetwork(whole.delaying(nanos), requests);
             case Plain.THROTTLES, Plain.DROPS_ALL_PACKETS, Plain.HIDES_NAME ->
                     ofNetwork(whole, requests);
-            case SlowsSync slow -> ofDisk(effect, whole, port, requests);
+            case SlowsSync _ -> ofDisk(effect, whole, port, requests);
             case Plain.FILLS_DISK, Plain.FAILS_SYNC -> ofDisk(effect, whole, port, requests);
-            case Isolates known -> List.of();
+            case Isolates _ -> List.of();
             case Plain.LOGGED, Plain.HANGS, Plain.MAY_REFUSE -> List.of();
         };
     }

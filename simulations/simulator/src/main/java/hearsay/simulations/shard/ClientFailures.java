@@ -153,7 +153,7 @@ public final class ClientFailures {
         Map<Integer, Spans> byClient = new TreeMap<>();
         Map<String, Integer> errors = new TreeMap<>();
         for (Streak streak : period) {
-            byClient.computeIfAbsent(streak.client, unused -> new Spans())
+            byClient.computeIfAbsent(streak.client, _ -> new Spans())
                     .add(streak.fromNanos, streak.untilNanos);
             streak.errors.forEach((error, count) -> errors.merge(error, count, Integer::sum));
         }

@@ -65,7 +65,7 @@ final class GapFinder {
         Request request = requests.get(position);
         int index = ceilingIndex(ends, Gap.testedUntil(request));
         firstSent[index] = Math.min(firstSent[index], request.sentNanos());
-        failures.computeIfAbsent(index, unused -> new Selection<>(requests::get)).select(position);
+        failures.computeIfAbsent(index, _ -> new Selection<>(requests::get)).select(position);
     }
 
     /// A request that ends in a later gap may have been pending in an earlier one.

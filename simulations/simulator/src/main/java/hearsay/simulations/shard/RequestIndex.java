@@ -174,7 +174,7 @@ final class RequestIndex {
     }
 
     private Spans behindOf(int client) {
-        return behindByClient.computeIfAbsent(client, unused -> new Spans());
+        return behindByClient.computeIfAbsent(client, _ -> new Spans());
     }
 
     /// Clients without cluster mode use only the first shard.
@@ -200,7 +200,7 @@ final class RequestIndex {
         final Map<Integer, ClientView> views = new HashMap<>(); // never iterated
 
         Selection<Request> of(int client) {
-            return byClient.computeIfAbsent(client, unused -> newGroup());
+            return byClient.computeIfAbsent(client, _ -> newGroup());
         }
     }
 }

@@ -118,7 +118,7 @@ final class SelectiveFaults {
             String key = failure.operation().key();
             for (Window window : windows)
                 if (window.hitsEveryMatch() && window.selectsKey(key) && window.hasHit(failure))
-                    times.computeIfAbsent(key, unused -> new Spans())
+                    times.computeIfAbsent(key, _ -> new Spans())
                             .add(window.fromNanos, window.untilNanos);
         }
         return times;

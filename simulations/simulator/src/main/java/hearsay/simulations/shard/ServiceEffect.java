@@ -73,69 +73,69 @@ sealed interface ServiceEffect {
 
     static ServiceEffect of(FaultScheduler.Attempt attempt) {
         return switch (attempt.injection().fault()) {
-            case Fault.Pause f -> Plain.HANGS;
-            case Fault.Busy f -> Plain.HANGS;
+            case Fault.Pause _ -> Plain.HANGS;
+            case Fault.Busy _ -> Plain.HANGS;
             case Partition(var shape, var clients) ->
                     shape == Partition.Shape.RING || shape == Partition.Shape.BRIDGE
                             ? Plain.LOGGED
                             : new Isolates(clients);
-            case Fault.Hold f -> Plain.DROPS_ALL_PACKETS;
+            case Fault.Hold _ -> Plain.DROPS_ALL_PACKETS;
             case Fault.Loss(var probability) ->
                     probability == 1 ? Plain.DROPS_ALL_PACKETS : Plain.THROTTLES;
-            case Fault.Bandwidth f -> Plain.THROTTLES;
+            case Fault.Bandwidth _ -> Plain.THROTTLES;
             case Fault.Delay(var latency) -> new Delays(2 * latency.high().toNanos());
             case Fault.Reordering f -> new Delays(2 * f.late().toNanos());
-            case Fault.Lookups f -> Plain.HIDES_NAME;
+            case Fault.Lookups _ -> Plain.HIDES_NAME;
             case Fault.Client(var rule) -> of(rule);
             case Fault.SlowDisk(var sync) -> new SlowsSync(sync.high().toNanos());
-            case Fault.FullDisk f -> Plain.FILLS_DISK;
-            case Fault.FailedSync f -> Plain.FAILS_SYNC;
+            case Fault.FullDisk _ -> Plain.FILLS_DISK;
+            case Fault.FailedSync _ -> Plain.FAILS_SYNC;
             case Fault.Order f ->
                     REFUSING_COMMAND.matcher(f.command()).lookingAt()
                             ? Plain.MAY_REFUSE
                             : Plain.LOGGED;
 
             // Processes and their files
-            case Fault.Crash f -> Plain.LOGGED;
-            case Fault.PowerCut f -> Plain.LOGGED;
-            case Fault.Stop f -> Plain.LOGGED;
-            case Fault.Restart f -> Plain.LOGGED;
-            case Fault.Restore f -> Plain.LOGGED;
-            case Fault.RollingRestart f -> Plain.LOGGED;
-            case Fault.OnPods f -> Plain.LOGGED;
-            case Fault.PauseWorker f -> Plain.LOGGED;
-            case Fault.OnClocks f -> Plain.LOGGED;
-            case Fault.UnreadableFile f -> Plain.LOGGED;
-            case Fault.LoseFile f -> Plain.LOGGED;
+            case Fault.Crash _ -> Plain.LOGGED;
+            case Fault.PowerCut _ -> Plain.LOGGED;
+            case Fault.Stop _ -> Plain.LOGGED;
+            case Fault.Restart _ -> Plain.LOGGED;
+            case Fault.Restore _ -> Plain.LOGGED;
+            case Fault.RollingRestart _ -> Plain.LOGGED;
+            case Fault.OnPods _ -> Plain.LOGGED;
+            case Fault.PauseWorker _ -> Plain.LOGGED;
+            case Fault.OnClocks _ -> Plain.LOGGED;
+            case Fault.UnreadableFile _ -> Plain.LOGGED;
+            case Fault.LoseFile _ -> Plain.LOGGED;
 
             // Traffic between nodes
-            case Fault.Duplication f -> Plain.LOGGED;
-            case Fault.DropMessages f -> Plain.LOGGED;
-            case Fault.HoldMessages f -> Plain.LOGGED;
-            case Fault.ResetLinks f -> Plain.LOGGED;
-            case Fault.LoseWrites f -> Plain.LOGGED;
+            case Fault.Duplication _ -> Plain.LOGGED;
+            case Fault.DropMessages _ -> Plain.LOGGED;
+            case Fault.HoldMessages _ -> Plain.LOGGED;
+            case Fault.ResetLinks _ -> Plain.LOGGED;
+            case Fault.LoseWrites _ -> Plain.LOGGED;
 
             // Operators
-            case Fault.ManualFailover f -> Plain.LOGGED;
-            case Fault.ManagedFailover f -> Plain.LOGGED;
-            case Fault.Reshard f -> Plain.LOGGED;
-            case Fault.Release f -> Plain.LOGGED;
-            case Fault.ReleaseMessages f -> Plain.LOGGED;
-            case Fault.Heal f -> Plain.LOGGED;
-            case Fault.Random f ->
+            case Fault.ManualFailover _ -> Plain.LOGGED;
+            case Fault.ManagedFailover _ -> Plain.LOGGED;
+            case Fault.Reshard _ -> Plain.LOGGED;
+            case Fault.Release _ -> Plain.LOGGED;
+            case Fault.ReleaseMessages _ -> Plain.LOGGED;
+            case Fault.Heal _ -> Plain.LOGGED;
+            case Fault.Random _ ->
                     throw new IllegalArgumentException("only a choice of random is injected");
         };
     }
 
     private static HitsRequests of(ClientFaultRule rule) {
         return switch (rule.action()) {
-            case ClientFaultRule.Silence a -> hits(rule, Hit.FAILS);
-            case ClientFaultRule.ErrorReply a -> hits(rule, Hit.FAILS);
-            case ClientFaultRule.ResetConnection a -> hits(rule, Hit.BREAKS_CONNECTION);
-            case ClientFaultRule.DropReply a -> hits(rule, Hit.BREAKS_CONNECTION);
-            case ClientFaultRule.CutReply a -> hits(rule, Hit.BREAKS_CONNECTION);
-            case ClientFaultRule.RefuseConnections a -> hits(rule, Hit.REFUSES_CONNECTION);
-            case ClientFaultRule.SlowReply a -> hits(rule, Hit.QUEUES);
+            case ClientFaultRule.Silence _ -> hits(rule, Hit.FAILS);
+            case ClientFaultRule.ErrorReply _ -> hits(rule, Hit.FAILS);
+            case ClientFaultRule.ResetConnection _ -> hits(rule, Hit.BREAKS_CONNECTION);
+            case ClientFaultRule.DropReply _ -> hits(rule, Hit.BREAKS_CONNECTION);
+            case ClientFaultRule.CutReply _ -> hits(rule, Hit.BREAKS_CONNECTION);
+            case ClientFaultRule.RefuseConnections _ -> hits(rule, Hit.REFUSES_CONNECTION);
+            case ClientFaultRule.SlowReply _ -> hits(rule, Hit.QUEUES);
             case ClientFaultRule.DelayCommand(var by) ->
                     new HitsRequests(rule, Hit.QUEUES, OptionalLong.of(by.toNanos()));
             case ClientFaultRule.DelayReply(var by) ->

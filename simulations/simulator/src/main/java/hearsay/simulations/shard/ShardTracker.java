@@ -392,9 +392,9 @@ final class ShardTracker {
         NodeTimeline timeline = shard.master.timeline;
         var order =
                 shard.order.filter(
-                        unused -> isManaged || nanos - shard.orderedNanos <= ORDER_VALIDITY_NANOS);
+                        _ -> isManaged || nanos - shard.orderedNanos <= ORDER_VALIDITY_NANOS);
         return timeline.findExitSince(nanos - timeoutNanos, shard.sinceNanos)
-                .filter(exit -> isManaged && order.isEmpty())
+                .filter(_ -> isManaged && order.isEmpty())
                 .orElseGet(() -> timeline.explain(shard.sinceNanos, nanos, timeoutNanos, order));
     }
 

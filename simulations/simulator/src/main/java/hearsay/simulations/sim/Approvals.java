@@ -30,7 +30,7 @@ record Approvals(Path directory) {
                     + program.toRealPath()
                     + " "
                     + HexFormat.of().formatHex(digest.digest());
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "unreadable program " + program.toAbsolutePath();
         }
     }
@@ -43,7 +43,7 @@ record Approvals(Path directory) {
         try {
             Files.createDirectories(directory);
             Files.write(fileOf(key), new byte[0]);
-        } catch (IOException ignored) {
+        } catch (IOException _) {
             // A read-only home must not stop a run. If replay then refuses, it names the directory.
         }
     }

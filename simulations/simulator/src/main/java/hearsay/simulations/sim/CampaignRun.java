@@ -37,7 +37,7 @@ public record CampaignRun(Variant variant, boolean showAll, PrintWriter out) {
             throws IOException, InterruptedException {
         var journal = directory.map(path -> new RunJournal(path, List.of(), /* resumes= */ true));
         return new CampaignRun(Variant.of(scenario, seeds), /* showAll= */ false, out)
-                .run(TerminalRunner.local(journal, errors), directory, results -> {});
+                .run(TerminalRunner.local(journal, errors), directory, _ -> {});
     }
 
     /// Makes the second runs of a finished campaign.
@@ -51,7 +51,7 @@ public record CampaignRun(Variant variant, boolean showAll, PrintWriter out) {
     public VariantResults run(
             TerminalRunner runner, Optional<Path> directory, Consumer<VariantResults> onResults)
             throws IOException, InterruptedException {
-        return run(runner, directory, onResults, first -> SecondRuns.NONE).results();
+        return run(runner, directory, onResults, _ -> SecondRuns.NONE).results();
     }
 
     Finished run(

@@ -79,7 +79,7 @@ final class PageOptions {
         out.flush();
         try {
             new CountDownLatch(1).await();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

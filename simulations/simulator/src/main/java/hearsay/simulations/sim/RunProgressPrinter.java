@@ -20,7 +20,7 @@ final class RunProgressPrinter implements AutoCloseable {
     RunProgressPrinter(PrintWriter errors) {
         this.errors = errors;
         long seconds = isTerminal ? 2 : 60;
-        var unused = timer.scheduleWithFixedDelay(this::print, seconds, seconds, TimeUnit.SECONDS);
+        var _ = timer.scheduleWithFixedDelay(this::print, seconds, seconds, TimeUnit.SECONDS);
     }
 
     RunProgress progress() {

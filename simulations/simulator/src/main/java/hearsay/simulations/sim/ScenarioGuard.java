@@ -178,7 +178,7 @@ public final class ScenarioGuard {
     private static Path realPath(Path path) {
         try {
             return path.toRealPath();
-        } catch (IOException pipeOrMissing) {
+        } catch (IOException _) {
             return path.toAbsolutePath().normalize();
         }
     }

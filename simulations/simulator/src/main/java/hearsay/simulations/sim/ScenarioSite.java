@@ -78,11 +78,11 @@ final class ScenarioSite implements AutoCloseable {
             Duration middle = run.scenario().duration().dividedBy(2);
             for (int i = 0; i < WARM_UP_ITERATIONS && !branchRequested; i++) {
                 Branch branch = Branch.of(run, middle, WARM_UP_FAULT);
-                var unused = render(BranchData.of(branch, WARM_UP_FAULT, ""));
+                var _ = render(BranchData.of(branch, WARM_UP_FAULT, ""));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -38,7 +38,7 @@ final class SeedsSite implements AutoCloseable {
         var text = new StringWriter();
         Page.write(data.title(), data.summary(), data.json(), true, text);
         page = text.toString();
-        server.get("/", form -> HttpResponse.html(page)).post("/open", this::handleOpen);
+        server.get("/", _ -> HttpResponse.html(page)).post("/open", this::handleOpen);
         server.start();
     }
 

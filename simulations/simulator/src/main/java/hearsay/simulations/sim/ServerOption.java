@@ -71,7 +71,7 @@ public final class ServerOption {
         if (name.equals(MODEL)) return Optional.empty();
         try {
             ServerProgram program = new LocalServerFinder().find(name);
-            var unused = program.release();
+            var _ = program.release();
             Approvals.ofUser().add(Approvals.keyOfProgram(program.path()));
             return Optional.of(program);
         } catch (ServerException e) {

@@ -89,7 +89,7 @@ final class ShrinkRunner {
                     .anyMatch(verdict ->
                             verdict instanceof InvariantResult.Violated
                                     && verdict.invariant().equals(invariant));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             return false;
         }
     }

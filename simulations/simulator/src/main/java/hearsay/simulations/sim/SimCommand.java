@@ -272,8 +272,7 @@ public final class SimCommand implements Callable<Integer> {
                 directory.filter(path -> Files.exists(path.resolve(RunJournal.FILE))).isPresent();
         return new TerminalRunner(
                 threadCount.orElse(runOn.isPresent() ? Integer.MAX_VALUE : WorldPool.CORES),
-                runOn.map(
-                        hosts -> new RemoteCampaignOptions(loadMachines(), resume && !hasJournal)),
+                runOn.map(_ -> new RemoteCampaignOptions(loadMachines(), resume && !hasJournal)),
                 directory.map(path ->
                         new RunJournal(path, options.classPathEntries(), /* resumes= */ true)),
                 errors());

@@ -64,7 +64,7 @@ public record TerminalRunner(
                             .journal(journal)
                             .listener(new Progress(variants, bar));
             if (isChoice) experiment.asChoice();
-            try (var hook =
+            try (var _ =
                     InterruptHook.open(() -> reportPartial(experiment.interrupt(), bar, report))) {
                 results = experiment.run();
                 bar.close();

@@ -57,7 +57,7 @@ final class PartitionSides {
     }
 
     private int side(String ip) {
-        return sides.computeIfAbsent(ip, client -> sideOfClient(clientCount++));
+        return sides.computeIfAbsent(ip, _ -> sideOfClient(clientCount++));
     }
 
     private int sideOfClient(int number) {

@@ -75,12 +75,12 @@ public record SimulatedNetworkFaults(World world) implements Network {
 
     private static Kind kindOfHits(LinkCondition condition) {
         return switch (condition) {
-            case LinkCondition.Delay c -> Kind.CARRIED;
-            case LinkCondition.Bandwidth c -> Kind.CARRIED;
-            case LinkCondition.Loss c -> Kind.LOST;
-            case LinkCondition.Duplication c -> Kind.DUPLICATED;
-            case LinkCondition.Reordering c -> Kind.REORDERED;
-            case LinkCondition.Drop c -> Kind.DROPPED;
+            case LinkCondition.Delay _ -> Kind.CARRIED;
+            case LinkCondition.Bandwidth _ -> Kind.CARRIED;
+            case LinkCondition.Loss _ -> Kind.LOST;
+            case LinkCondition.Duplication _ -> Kind.DUPLICATED;
+            case LinkCondition.Reordering _ -> Kind.REORDERED;
+            case LinkCondition.Drop _ -> Kind.DROPPED;
         };
     }
 

@@ -108,18 +108,18 @@ final class SimulatedOperator implements Operator {
 
     void connect(int port, ClientConnection.Listener listener) {
         var ports = new Ports(links(), new SimulatedEventLoop(world.eventQueue()));
-        var unused =
+        var _ =
                 Connection.openListening(
                                 Endpoint.of(world.host(port).address()),
                                 settingsFor(port),
                                 ports,
                                 listener::onReply)
-                        .whenComplete((opened, failure) -> {
+                        .whenComplete((opened, _) -> {
                             if (opened == null) {
                                 listener.onClosed();
                                 return;
                             }
-                            var unusedStage = opened.closed().thenRun(listener::onClosed);
+                            var _ = opened.closed().thenRun(listener::onClosed);
                             listener.onOpened(new Client(opened));
                         });
     }
@@ -164,7 +164,7 @@ final class SimulatedOperator implements Operator {
 
     @Override
     public void sendLine(int port, String line, Consumer<Outcome> onOutcome) {
-        sendLine(port, line, link -> {}, onOutcome);
+        sendLine(port, line, _ -> {}, onOutcome);
     }
 
     private void sendLine(
@@ -194,7 +194,7 @@ final class SimulatedOperator implements Operator {
                                                 KEEPALIVE_NANOS,
                                                 () -> {
                                                     if (isOver) return;
-                                                    var unused = link.probe();
+                                                    var _ = link.probe();
                                                     keepAlive(link);
                                                 });
                             }
@@ -209,7 +209,7 @@ final class SimulatedOperator implements Operator {
                                 try {
                                     parser.feed(
                                             bytes, reply -> finish(link, outcomeOf(line, reply)));
-                                } catch (MalformedReply snapshot) {
+                                } catch (MalformedReply _) {
                                     finish(link, new Outcome(true, "a reply that is not RESP"));
                                 }
                             }
@@ -278,7 +278,7 @@ final class SimulatedOperator implements Operator {
         var mode =
                 oldConnections.orElseGet(
                         () -> world.plan().managed().orElseThrow().oldConnections());
-        var unused = Objects.requireNonNull(world.managedService()).failover(mode, onCompleted);
+        var _ = Objects.requireNonNull(world.managedService()).failover(mode, onCompleted);
     }
 
     /// Has one connection for each node, opened on first use.
@@ -304,7 +304,7 @@ final class SimulatedOperator implements Operator {
                 connect(port, () -> send(port, command, onReply, onFailure), onFailure);
                 return;
             }
-            var unused =
+            var _ =
                     connection
                             .send(command.toArray(byte[][]::new))
                             .whenComplete((reply, failure) -> {
@@ -323,7 +323,7 @@ final class SimulatedOperator implements Operator {
 
         private void connect(int port, Runnable onOpened, Consumer<String> onFailure) {
 
-            var unused =
+            var _ =
                     Connection.open(
                                     Endpoint.of(world.host(port).address()),
                                     settingsFor(port)

@@ -147,7 +147,7 @@ public final class SimulatedTestbed implements ScenarioTestbed {
 
     @Override
     public void at(long nanos, Runnable task) {
-        var unused = world.eventQueue().at(nanos, task);
+        var _ = world.eventQueue().at(nanos, task);
     }
 
     /// The simulator logs the start of a process as `start`, whereas real runs log `restart`.

@@ -270,7 +270,7 @@ public final class ProtocolCommand implements Callable<Integer> {
                 };
         Results results;
         try (bar;
-                var hook = InterruptHook.open(() -> printPartial(List.copyOf(rows), out))) {
+                var _ = InterruptHook.open(() -> printPartial(List.copyOf(rows), out))) {
             results =
                     new Experiment(runs.stream().map(RuleRuns::variant).toList())
                             .listener(collector)

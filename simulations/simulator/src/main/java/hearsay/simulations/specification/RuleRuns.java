@@ -169,7 +169,7 @@ public final class RuleRuns {
         if (!needsDiagram || worst.seed() == seeds.from()) return result;
         try {
             return result.withDiagramOf(ScenarioRun.of(scenario, worst.seed()));
-        } catch (ServerException describedInResult) {
+        } catch (ServerException _) {
             return result;
         }
     }

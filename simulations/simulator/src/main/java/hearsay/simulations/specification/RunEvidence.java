@@ -100,10 +100,9 @@ record RunEvidence(EventLog log, StepReport steps) {
             if (!isWarning || log.clock().nanos(entry.nanos()) < 0 || entry.nanos() > endNanos)
                 continue;
             String text = ProtocolEvents.serverLineOf(entry).orElse("");
-            Set<String> shown =
-                    shownByNode.computeIfAbsent(entry.source(), node -> new HashSet<>());
+            Set<String> shown = shownByNode.computeIfAbsent(entry.source(), _ -> new HashSet<>());
             if (!text.isEmpty() && shown.size() < MAX_WARNINGS_PER_NODE && shown.add(text))
-                byText.computeIfAbsent(text, key -> new ArrayList<>()).add(entry);
+                byText.computeIfAbsent(text, _ -> new ArrayList<>()).add(entry);
         }
         List<String> lines = new ArrayList<>();
         byText.forEach((text, entries) -> {

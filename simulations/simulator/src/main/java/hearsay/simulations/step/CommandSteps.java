@@ -213,7 +213,7 @@ final class CommandSteps {
             StepClient client =
                     isNamed
                             ? named.computeIfAbsent(
-                                    send.client(), name -> new StepClient(context.testbed, port))
+                                    send.client(), _ -> new StepClient(context.testbed, port))
                             : sharedClient();
             if (!client.isIdle() && !send.isPending()) {
                 end(
@@ -228,7 +228,7 @@ final class CommandSteps {
             if (++attemptCount == 1) context.log.hideAll(attemptNanos);
             else context.log.hideEarlierAttempts(attemptNanos);
             client.hasSentSecret |= !CommandRedactor.ofLine(command).equals(command);
-            scheduler.call(client, port, command, reply -> {});
+            scheduler.call(client, port, command, _ -> {});
             if (send.isPending())
                 client.await(client::wasOpened, REPLY_TIMEOUT_NANOS, () -> awaitArrival(client));
             else client.await(client::hasReply, REPLY_TIMEOUT_NANOS, () -> onWaited(client));

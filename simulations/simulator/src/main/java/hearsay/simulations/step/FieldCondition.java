@@ -72,7 +72,7 @@ public record FieldCondition(String field, String text) {
                                     term, Stream.concat(nodes.stream(), names.stream()).toList());
                     case WORDS -> requireOneOf(term, words);
                     case SLOTS -> {
-                        var unused = parseSlots(term);
+                        var _ = parseSlots(term);
                     }
                     case TEXT -> {}
                 }

@@ -32,11 +32,11 @@ final class FixtureSteps {
         if (copyCount == 0) firstWriteNanos = context.testbed.nanos();
         context.log.hideAll(context.testbed.nanos());
         var writer = new FixtureWriter(context.testbed, port, ++copyCount, write.tag());
-        var unused =
+        var _ =
                 writer.write(write.without())
                         .thenAccept(written::addAll)
-                        .thenApply(done ->
-                                result(step, Status.PASSED, describeSkipped(writer.skipped())))
+                        .thenApply(
+                                _ -> result(step, Status.PASSED, describeSkipped(writer.skipped())))
                         .exceptionally(failure ->
                                 result(step, Status.FAILED, DataException.describe(failure)))
                         .thenAccept(onEnd);
@@ -54,7 +54,7 @@ final class FixtureSteps {
 
     /// Reading everything is dear, so the pauses between attempts double.
     private void attempt(Step step, Step.ExpectFixture expect, int port, long startNanos) {
-        var unused =
+        var _ =
                 DatasetReader.read(context.testbed, port, FixtureWriter.PREFIX)
                         .thenApply(data -> compare(step, expect, port, data))
                         .exceptionally(failure ->

@@ -79,8 +79,8 @@ public record NodeFilter(boolean isNegated, String savedName, TargetSelector tar
         if (needsEach()) return new NodeSelection(ports, NodeSelection.EACH);
         int quorum =
                 switch (target) {
-                    case TargetSelector.Majority majority -> ports.size() / 2 + 1;
-                    case TargetSelector.Minority minority -> Math.max(1, (ports.size() - 1) / 2);
+                    case TargetSelector.Majority _ -> ports.size() / 2 + 1;
+                    case TargetSelector.Minority _ -> Math.max(1, (ports.size() - 1) / 2);
                     default -> countOf(target);
                 };
         return new NodeSelection(ports, quorum);
@@ -117,7 +117,7 @@ public record NodeFilter(boolean isNegated, String savedName, TargetSelector tar
 
     private static boolean isAll(TargetSelector target) {
         return switch (target) {
-            case TargetSelector.All all -> true;
+            case TargetSelector.All _ -> true;
             case TargetSelector.ReplicaOf replica -> replica.rank() == Rank.EVERY;
             case TargetSelector.WithReplicas shards -> isAll(shards.masters());
             default -> false;
@@ -132,11 +132,9 @@ public record NodeFilter(boolean isNegated, String savedName, TargetSelector tar
     private static TargetSelector widen(TargetSelector target) {
         return switch (target) {
             case TargetSelector.Any any -> new TargetSelector.All(any.role());
-            case TargetSelector.AnyPlace place -> TargetSelector.EVERYONE;
-            case TargetSelector.Majority majority ->
-                    new TargetSelector.All(TargetSelector.Role.MASTER);
-            case TargetSelector.Minority minority ->
-                    new TargetSelector.All(TargetSelector.Role.MASTER);
+            case TargetSelector.AnyPlace _ -> TargetSelector.EVERYONE;
+            case TargetSelector.Majority _ -> new TargetSelector.All(TargetSelector.Role.MASTER);
+            case TargetSelector.Minority _ -> new TargetSelector.All(TargetSelector.Role.MASTER);
             case TargetSelector.ReplicaOf replica ->
                     replica.rank() == Rank.ANY
                             ? new TargetSelector.ReplicaOf(replica.slot(), Rank.EVERY)

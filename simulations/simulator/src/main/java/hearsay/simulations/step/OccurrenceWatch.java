@@ -114,6 +114,6 @@ final class OccurrenceWatch extends Watch {
         if (!evidence.isEmpty()) return evidence;
         return list(
                 "Nothing else came since the previous step. Earlier:",
-                context.log.trace(each -> false).stream().filter(this::involvesNodes).toList());
+                context.log.trace(_ -> false).stream().filter(this::involvesNodes).toList());
     }
 }

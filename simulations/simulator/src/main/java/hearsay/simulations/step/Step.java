@@ -115,10 +115,10 @@ public record Step(int line, Action action, Optional<KnownFailure> knownFailure)
     /// Returns the longest time that the step waits.
     public Duration timeLimit() {
         return switch (action) {
-            case Inject inject -> Duration.ZERO;
-            case Requires requires -> Duration.ZERO;
+            case Inject _ -> Duration.ZERO;
+            case Requires _ -> Duration.ZERO;
             case Send send -> send.within();
-            case WriteFixture write -> Duration.ZERO;
+            case WriteFixture _ -> Duration.ZERO;
             case ExpectFixture expect -> expect.within();
             case ExpectReply expect -> expect.within();
             case NeverReply never -> never.duration();

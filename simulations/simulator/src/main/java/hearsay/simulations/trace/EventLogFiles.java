@@ -46,7 +46,7 @@ public final class EventLogFiles {
         List<DeliveredMessage> deliveries =
                 traffic.orInferredFrom(eventLog).deliveredBetweenNodes();
         try (BufferedWriter file = Files.newBufferedWriter(directory.resolve("events.txt"))) {
-            new EventLogFormatter(eventLog).write(entries, entry -> true, file);
+            new EventLogFormatter(eventLog).write(entries, _ -> true, file);
         }
         try (BufferedWriter file = Files.newBufferedWriter(directory.resolve("events.jsonl"))) {
             new JsonLinesWriter(eventLog).write(entries, file);

@@ -60,7 +60,7 @@ public final class ShivizWriter {
         try {
             for (Event event : collectEvents(entries, messages)) {
                 Map<String, Long> clock =
-                        clocks.computeIfAbsent(event.host(), host -> new TreeMap<>());
+                        clocks.computeIfAbsent(event.host(), _ -> new TreeMap<>());
                 clock.merge(event.host(), 1L, Long::sum);
                 switch (event.kind()) {
                     case SEND -> inFlight.put(event.message(), new TreeMap<>(clock));

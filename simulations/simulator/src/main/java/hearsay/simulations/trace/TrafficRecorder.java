@@ -45,8 +45,7 @@ public final class TrafficRecorder implements Tap, StreamTap {
         traffic = new Traffic(nodeCount, readsHeartbeats ? routineFromNanos : Long.MAX_VALUE);
         bus = new BusReader(world.eventLog().names());
         streams = new StreamReader(world.eventLog().names());
-        var unused =
-                world.eventLog().subscribe(WorldEvent.START, entry -> bus.onStart(entry.source()));
+        var _ = world.eventLog().subscribe(WorldEvent.START, entry -> bus.onStart(entry.source()));
     }
 
     public Traffic traffic() {

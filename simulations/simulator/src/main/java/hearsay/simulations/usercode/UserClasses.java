@@ -54,7 +54,7 @@ public final class UserClasses {
                                     System.err.println(blocked.getMessage());
                                     Runtime.getRuntime().exit(InvalidScenarioException.EXIT_CODE);
                                 });
-        var unused =
+        var _ =
                 Executors.newSingleThreadScheduledExecutor(
                                 Thread.ofPlatform().name("watchdog").daemon().factory())
                         .scheduleWithFixedDelay(check, 1, 1, TimeUnit.SECONDS);

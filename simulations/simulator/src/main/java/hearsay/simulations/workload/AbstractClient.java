@@ -89,7 +89,7 @@ abstract class AbstractClient implements OperationExecutor {
         }
         var sentinels = environment.sentinels();
         (sentinels == null ? connectToCluster() : connectViaSentinels(sentinels))
-                .whenComplete((client, failure) -> {
+                .whenComplete((client, _) -> {
                     if (client == null) {
                         schedule(RECONNECT_DELAY_NANOS, this::connectOwnClient);
                     } else if (closed) {

@@ -55,7 +55,7 @@ final class ChannelSubscriber {
         var node = seeds.get(rng.nextInt(seeds.size()));
         var settings = environment.settings().withPushes(push -> onPush(node, push));
         Connection.open(node, settings, ports)
-                .whenComplete((openedConnection, failure) -> {
+                .whenComplete((openedConnection, _) -> {
                     if (openedConnection == null) {
                         scheduleReconnect();
                     } else if (closed) {
@@ -83,7 +83,7 @@ final class ChannelSubscriber {
     }
 
     private void scheduleReconnect() {
-        var unused = ports.loop().schedule(RECONNECT_DELAY_NANOS, this::open);
+        var _ = ports.loop().schedule(RECONNECT_DELAY_NANOS, this::open);
     }
 
     private void ping(Connection openedConnection) {
@@ -94,10 +94,10 @@ final class ChannelSubscriber {
         }
         openedConnection
                 .send(PING[0])
-                .whenComplete((pong, failure) -> {
+                .whenComplete((_, failure) -> {
                     if (failure != null) openedConnection.close();
                 });
-        var unused = ports.loop().schedule(PING_INTERVAL_NANOS, () -> ping(openedConnection));
+        var _ = ports.loop().schedule(PING_INTERVAL_NANOS, () -> ping(openedConnection));
     }
 
     private void onPush(Endpoint node, Reply.Push push) {

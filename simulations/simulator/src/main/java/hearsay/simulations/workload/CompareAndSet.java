@@ -62,7 +62,7 @@ final class CompareAndSet extends PendingOperation {
         complete(
                 switch (exec) {
                     case Reply.Failure failure -> new OperationOutcome.Refused(failure);
-                    case Reply.Nil nil -> OperationOutcome.CONFLICT;
+                    case Reply.Nil _ -> OperationOutcome.CONFLICT;
                     default -> ReplyConverter.toOutcome(previousValue);
                 },
                 connection);

@@ -63,7 +63,7 @@ final class GroupReader extends AbstractClient {
 
     @Override
     void onConnected() {
-        var unused = schedule(startNanos - nanos(), this::poll);
+        var _ = schedule(startNanos - nanos(), this::poll);
     }
 
     /// Keeps reading after the end of the workload until all streams are drained, or until the
@@ -76,7 +76,7 @@ final class GroupReader extends AbstractClient {
             close();
             return;
         }
-        var unused = schedule(emptyPolls > 0 ? EMPTY_POLL_DELAY_NANOS : 0, this::poll);
+        var _ = schedule(emptyPolls > 0 ? EMPTY_POLL_DELAY_NANOS : 0, this::poll);
     }
 
     private void poll() {
@@ -119,7 +119,7 @@ final class GroupReader extends AbstractClient {
     private void createGroup(int stream) {
         var args = args("XGROUP", "CREATE", keys.get(stream), GROUP, "0", "MKSTREAM");
         redis().send(args)
-                .whenComplete((reply, failure) -> {
+                .whenComplete((reply, _) -> {
                     if (isClosed()) return;
                     groupCreated[stream] =
                             reply != null

@@ -60,7 +60,7 @@ final class LibraryCall implements Answer {
     private byte @Nullable [][] scriptWithSource;
     private Loop.@Nullable Timer timer;
     private @Nullable Connection connection;
-    private Sender sender = failure -> {};
+    private Sender sender = _ -> {};
     private int missingReplies;
     private Reply.@Nullable Failure firstError;
     private int redirections;
@@ -136,7 +136,7 @@ final class LibraryCall implements Answer {
         firstError = null;
         missingReplies = commands.length;
         if (isAsking) {
-            var unused = open.send(ASKING);
+            var _ = open.send(ASKING);
         }
         open.sendTogether(this, commands);
     }
@@ -225,7 +225,7 @@ final class LibraryCall implements Answer {
     private static @Nullable Endpoint parseTarget(Endpoint from, String text) {
         try {
             return Endpoint.parse(text.substring(text.lastIndexOf(' ') + 1), from.host());
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException _) {
             return null;
         }
     }

@@ -81,8 +81,7 @@ record LibraryConnector(
     /// Sends one command on a connection of its own.
     CompletionStage<Reply> query(Endpoint node, ConnectionSettings login, byte[][] command) {
         return Connection.open(node, withOneTimeout(login), ports)
-                .thenCompose(opened ->
-                        opened.send(command).whenComplete((reply, failure) -> opened.close()));
+                .thenCompose(opened -> opened.send(command).whenComplete((_, _) -> opened.close()));
     }
 
     /// Sends WAIT, which has no [LibraryCall] to time it out.
@@ -102,22 +101,21 @@ record LibraryConnector(
         CompletionStage<Reply> handshake =
                 switch (library) {
                     case LETTUCE ->
-                            greet(opened, HELLO).thenCompose(reply -> greet(opened, NAME, VERSION));
+                            greet(opened, HELLO).thenCompose(_ -> greet(opened, NAME, VERSION));
                     case IOREDIS ->
                             greet(opened, HELLO, NAME, VERSION)
-                                    .thenCompose(reply -> awaitReady(opened, expectsMaster));
+                                    .thenCompose(_ -> awaitReady(opened, expectsMaster));
                     case JEDIS -> greet(opened, NAME, VERSION);
-                    case REDIS_PY ->
-                            greet(opened, NAME).thenCompose(reply -> greet(opened, VERSION));
+                    case REDIS_PY -> greet(opened, NAME).thenCompose(_ -> greet(opened, VERSION));
                     case REDIS_PY_8 ->
                             greet(opened, HELLO)
-                                    .thenCompose(reply -> greet(opened, MAINTENANCE))
-                                    .thenCompose(reply -> greet(opened, NAME))
-                                    .thenCompose(reply -> greet(opened, VERSION));
+                                    .thenCompose(_ -> greet(opened, MAINTENANCE))
+                                    .thenCompose(_ -> greet(opened, NAME))
+                                    .thenCompose(_ -> greet(opened, VERSION));
                 };
         return handshake
-                .thenApply(reply -> opened)
-                .whenComplete((ready, failure) -> {
+                .thenApply(_ -> opened)
+                .whenComplete((_, failure) -> {
                     if (failure != null || isClosed.getAsBoolean()) opened.close();
                 });
     }
@@ -131,8 +129,7 @@ record LibraryConnector(
                     if (!info.text().contains("\nloading:1") || isClosed.getAsBoolean())
                         return CompletableFuture.completedStage(info);
                     var due = new CompletableFuture<Connection>();
-                    var unused =
-                            ports.loop().schedule(LOADING_POLL_NANOS, () -> due.complete(opened));
+                    var _ = ports.loop().schedule(LOADING_POLL_NANOS, () -> due.complete(opened));
                     return due.thenCompose(same -> awaitReady(same, expectsMaster));
                 });
     }
@@ -151,7 +148,7 @@ record LibraryConnector(
                                         : CompletableFuture.completedStage(reply));
         for (int i = 1; i < commands.length; i++) {
             var next = exchange(opened, timeout, commands[i]);
-            last = last.thenCompose(reply -> next);
+            last = last.thenCompose(_ -> next);
         }
         return library.mode() == ConnectionOptions.Mode.POOLED
                 ? last.thenCompose(threads::deliver)
@@ -174,7 +171,7 @@ record LibraryConnector(
                                         result.completeExceptionally(
                                                 new ConnectionFailure(
                                                         Kind.TIMEOUT, true, NO_REPLY.message())));
-        return result.whenComplete((reply, failure) -> timer.cancel());
+        return result.whenComplete((_, _) -> timer.cancel());
     }
 
     private <T> void whenDone(

@@ -37,7 +37,7 @@ final class LibraryContext {
 
     /// Runs a task later, unless the client is closed by then.
     void after(long millis, Runnable task) {
-        var unused =
+        var _ =
                 loop.schedule(
                         millis * 1_000_000,
                         () -> {

@@ -158,12 +158,12 @@ final class MasterLookup {
         if (context.loop().nanoTime() < nextRefreshNanos) return;
         nextRefreshNanos =
                 context.loop().nanoTime() + context.library().refreshGapMillis() * 1_000_000;
-        lookUp(isFound -> {});
+        lookUp(_ -> {});
     }
 
     /// Asks for the slots, and then continues whether or not a node has answered.
     void refresh(Runnable next) {
-        lookUp(isFound -> next.run());
+        lookUp(_ -> next.run());
     }
 
     void close() {
@@ -171,8 +171,7 @@ final class MasterLookup {
     }
 
     private void refreshAfter(long delayMillis, long periodMillis) {
-        context.after(
-                delayMillis, () -> lookUp(isFound -> refreshAfter(periodMillis, periodMillis)));
+        context.after(delayMillis, () -> lookUp(_ -> refreshAfter(periodMillis, periodMillis)));
     }
 
     private void lookUp(Consumer<Boolean> caller) {
@@ -186,7 +185,7 @@ final class MasterLookup {
     private void askNext(int remaining) {
         Endpoint source = sources.getFirst();
         (isCluster() ? askNode(source) : askSentinel(source))
-                .whenComplete((result, failure) -> {
+                .whenComplete((result, _) -> {
                     if (context.isClosed()) return;
                     boolean isFound = Boolean.TRUE.equals(result);
                     if (!isFound) sources.add(sources.removeFirst());
@@ -263,11 +262,11 @@ final class MasterLookup {
                     subscriptions.put(sentinel, opened);
                     opened.tell(LibraryConnector.command("SUBSCRIBE", "+switch-master"));
                     if (context.isClosed()) opened.close();
-                    lookUp(isFound -> {});
+                    lookUp(_ -> {});
                     return opened.closed();
                 })
-                .whenComplete((closed, failure) ->
-                        context.after(RESUBSCRIBE_MILLIS, () -> subscribe(sentinel)));
+                .whenComplete(
+                        (_, _) -> context.after(RESUBSCRIBE_MILLIS, () -> subscribe(sentinel)));
     }
 
     /// The message has the master's name, its old host and port, and its new host and port.

@@ -43,7 +43,7 @@ final class PooledChannel implements NodeChannel {
     public void warmUp() {
         for (int i = 0; i < warmSize; i++) {
             activeCount++;
-            masters.open(node, this::giveBack, failure -> release());
+            masters.open(node, this::giveBack, _ -> release());
         }
     }
 

@@ -14,10 +14,10 @@ final class ReplyConverter {
     /// @throws IllegalStateException if the reply has an unexpected type
     static OperationOutcome.Ok toOutcome(Reply reply) {
         return switch (reply) {
-            case Reply.Nil nil -> OperationOutcome.Ok.NIL;
+            case Reply.Nil _ -> OperationOutcome.Ok.NIL;
             case Reply.Int(long value) -> OperationOutcome.Ok.number(value);
             case Reply.Bulk bulk -> OperationOutcome.Ok.number(ValueCodec.number(bulk.bytes()));
-            case Reply.Status status -> OperationOutcome.Ok.DONE;
+            case Reply.Status _ -> OperationOutcome.Ok.DONE;
             case Reply.Array(List<Reply> items) -> OperationOutcome.Ok.numbers(toNumbers(items));
             case Reply.Set(List<Reply> items) -> OperationOutcome.Ok.numbers(toNumbers(items));
             default -> throw new IllegalStateException("no answer: " + reply.pretty());
@@ -32,7 +32,7 @@ final class ReplyConverter {
                     switch (items.get(i)) {
                         case Reply.Bulk bulk -> ValueCodec.number(bulk.bytes());
                         case Reply.Int(long value) -> value;
-                        case Reply.Nil nil -> 0;
+                        case Reply.Nil _ -> 0;
                         default ->
                                 throw new IllegalStateException(
                                         "no number: " + items.get(i).pretty());

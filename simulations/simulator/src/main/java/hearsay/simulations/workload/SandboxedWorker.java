@@ -115,7 +115,7 @@ final class SandboxedWorker extends WorkerRecorder implements TimeAndChance {
                     do {
                         sleep(delay);
                         if (isCancelled.get()) return;
-                        runRound(worker -> task.run());
+                        runRound(_ -> task.run());
                     } while (repeats);
                 });
         return () -> isCancelled.set(true);

@@ -30,7 +30,7 @@ public final class SimulatedEventLoop implements Loop {
 
     @Override
     public void execute(Runnable task) {
-        var unused = eventQueue.after(0, task);
+        var _ = eventQueue.after(0, task);
     }
 
     @Override

@@ -31,7 +31,7 @@ final class ThreadWakeups {
     CompletionStage<Reply> deliver(Reply reply) {
         var woken = new CompletableFuture<Reply>();
         long longestNanos = TURN_NANOS * Math.min(++runnableCount, MAX_COMPETITORS);
-        var unused =
+        var _ =
                 loop.schedule(
                         rng.nextLong(longestNanos),
                         () -> {

@@ -45,9 +45,8 @@ public final class WorkerGroup {
         var group = new WorkerGroup(world, environment, history);
         for (var program : programs) {
             switch (program.code()) {
-                case Program.Loaded loaded -> group.add(program);
-                case Program.Sandboxed sandboxed ->
-                        group.add(program, Objects.requireNonNull(sandbox));
+                case Program.Loaded _ -> group.add(program);
+                case Program.Sandboxed _ -> group.add(program, Objects.requireNonNull(sandbox));
             }
         }
         for (var worker : group.workers) worker.open();

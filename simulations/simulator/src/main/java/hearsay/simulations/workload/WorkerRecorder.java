@@ -31,7 +31,7 @@ abstract class WorkerRecorder implements Worker {
     final void runRound(Demonstration code) {
         try {
             code.work(this);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (RequestFailed | CancellationException error) {
             process.logEvent(WorldEvent.WORKER_FAILS, "fails: " + error.getMessage());

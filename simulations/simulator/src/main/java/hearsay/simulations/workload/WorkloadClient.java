@@ -134,7 +134,7 @@ final class WorkloadClient extends AbstractClient {
         var retry = workload.retry().orElse(null);
         if (retry == null || failures >= retry.attempts()) return false;
         if (mayRepeatEffect && !workload.connection().resend()) return false;
-        var unused = schedule(retry.pauseNanos(failures, clientRng()), attempt);
+        var _ = schedule(retry.pauseNanos(failures, clientRng()), attempt);
         return true;
     }
 
@@ -221,7 +221,7 @@ final class WorkloadClient extends AbstractClient {
             if (isIdle()) close();
             return;
         }
-        var unused = schedule(dueNanos - nanos(), sendTask);
+        var _ = schedule(dueNanos - nanos(), sendTask);
     }
 
     private void sendPipeline() {

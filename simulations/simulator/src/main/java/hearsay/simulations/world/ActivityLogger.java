@@ -30,7 +30,7 @@ final class ActivityLogger {
     static void attach(List<Host> nodes, EventQueue eventQueue, EventLog eventLog) {
         Map<String, ActivityLogger> loggers = new HashMap<>(); // never iterated
         for (var host : nodes) loggers.put(host.name(), new ActivityLogger(host, eventQueue));
-        var unused =
+        var _ =
                 eventLog.subscribe(
                         LogLine.TYPE,
                         entry -> {
@@ -42,7 +42,7 @@ final class ActivityLogger {
     private void inspectAfterTurn() {
         if (isScheduled) return;
         isScheduled = true;
-        var unused = eventQueue.after(0, this::inspect);
+        var _ = eventQueue.after(0, this::inspect);
     }
 
     private void inspect() {

@@ -59,7 +59,7 @@ public record Aging(WorldAge age, double writesPerSecond) {
         if (ageNanos > 0) host.clock().jump(-ageNanos);
         host.start();
         if (ageNanos == 0) return;
-        var unused = world.eventQueue().after(FIRST_TURN_NANOS, () -> host.clock().jump(ageNanos));
+        var _ = world.eventQueue().after(FIRST_TURN_NANOS, () -> host.clock().jump(ageNanos));
     }
 
     /// Backdates the last snapshot of each modelled node.

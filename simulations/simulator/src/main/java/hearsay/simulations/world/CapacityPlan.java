@@ -107,7 +107,7 @@ public record CapacityPlan(
     private static SortedMap<String, Duration> divide(
             SortedMap<String, Duration> times, double factor) {
         var result = new TreeMap<>(times);
-        result.replaceAll((name, time) -> divide(time, factor));
+        result.replaceAll((_, time) -> divide(time, factor));
         return result;
     }
 

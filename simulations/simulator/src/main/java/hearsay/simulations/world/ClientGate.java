@@ -46,7 +46,7 @@ final class ClientGate implements Timers {
                         port,
                         clients,
                         Commands.allVersions(),
-                        (command, reply, localAddress) -> reply,
+                        (_, reply, _) -> reply,
                         new ScriptSources(),
                         this,
                         ClientGate::isInternal);
@@ -60,7 +60,7 @@ final class ClientGate implements Timers {
 
     @Override
     public void schedule(long delayNanos, Runnable task) {
-        var unused = eventQueue.after(delayNanos, () -> run(task));
+        var _ = eventQueue.after(delayNanos, () -> run(task));
     }
 
     private void run(Runnable task) {

@@ -63,7 +63,7 @@ public final class ClientProcess implements TimeAndChance, CooperativeScheduler.
         var continuations = List.copyOf(deferred);
         deferred.clear();
         for (var continuation : continuations) {
-            var unused = eventQueue.after(0, () -> runWhenOpen(continuation));
+            var _ = eventQueue.after(0, () -> runWhenOpen(continuation));
         }
     }
 
@@ -128,7 +128,7 @@ public final class ClientProcess implements TimeAndChance, CooperativeScheduler.
         }
 
         void schedule(Duration delay) {
-            var unused =
+            var _ =
                     eventQueue.after(
                             delay.toNanos(),
                             () -> {

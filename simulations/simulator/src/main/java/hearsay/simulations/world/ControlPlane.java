@@ -108,7 +108,7 @@ public final class ControlPlane {
         Map<String, List<Integer>> machines = new LinkedHashMap<>();
         for (var host : targets) {
             String machine = Objects.requireNonNull(locations.get(host.port())).machine();
-            machines.computeIfAbsent(machine, name -> new ArrayList<>()).add(host.port());
+            machines.computeIfAbsent(machine, _ -> new ArrayList<>()).add(host.port());
         }
         var drain = new NodeDrain(List.copyOf(machines.values()), parallel);
         drains.put(drain, eventQueue.nanos());
@@ -125,7 +125,7 @@ public final class ControlPlane {
         for (var effect : drain.on(event)) {
             switch (effect) {
                 case NodeDrain.Effect.Evict(int port, Duration delay) -> {
-                    var unused = eventQueue.after(delay.toNanos(), () -> evict(drain, port));
+                    var _ = eventQueue.after(delay.toNanos(), () -> evict(drain, port));
                 }
                 case NodeDrain.Effect.ReportComplete() -> {
                     logRollout(Cause.DRAIN, true, Objects.requireNonNull(drains.remove(drain)));
@@ -246,7 +246,7 @@ public final class ControlPlane {
                 case StatefulSetController.Effect.DeletePod(int pod) ->
                         pods.get(pod).delete(Fault.DeletePod.DEFAULT, Cause.ROLLING_UPDATE);
                 case StatefulSetController.Effect.SetTimer(Duration delay) -> {
-                    var unused =
+                    var _ =
                             eventQueue.after(
                                     delay.toNanos(),
                                     () -> handle(new StatefulSetController.Event.TimerFired()));

@@ -107,7 +107,7 @@ public final class Host {
     private Optional<ServerVersion> version = Optional.empty();
     private Optional<ServerProgram> program = Optional.empty();
     private Runnable beforeNextStart = () -> {};
-    private BiConsumer<byte[], Value> evictionListener = (key, value) -> {};
+    private BiConsumer<byte[], Value> evictionListener = (_, _) -> {};
     private Command.Handler writeInterceptor = call -> call.command().handler().handle(call);
 
     Host(
@@ -370,7 +370,7 @@ public final class Host {
         if (!isPaused()) stalled.pause();
         stalledUntilNanos = (isStalled() ? stalledUntilNanos : eventQueue.nanos()) + nanos;
         stallCount++;
-        var unused = eventQueue.at(stalledUntilNanos, () -> endStall(stalled, onEnd));
+        var _ = eventQueue.at(stalledUntilNanos, () -> endStall(stalled, onEnd));
     }
 
     private void endStall(SimulatedProcess stalled, Runnable onEnd) {
@@ -453,7 +453,7 @@ public final class Host {
     /// Replaces the disk with one that has the files of the first start. Call only while the
     /// process is down.
     public void restoreInitialFiles() {
-        replaceDiskWith(path -> true);
+        replaceDiskWith(_ -> true);
     }
 
     private void replaceDiskWith(Predicate<String> isKept) {

@@ -115,7 +115,7 @@ public record Layout(
         List<Integer> assignments = new ArrayList<>();
         int last = binCount - 1;
         for (int shard : shards) {
-            var replicaBins = copies.computeIfAbsent(shard, key -> new ArrayList<>());
+            var replicaBins = copies.computeIfAbsent(shard, _ -> new ArrayList<>());
             int best = last;
             long minCost = Long.MAX_VALUE;
             for (int step = 1; step <= binCount; step++) {

@@ -90,7 +90,7 @@ final class LifecycleHooks {
 
     private void after(Host host, long delayNanos, Runnable task) {
         int startCount = host.startCount();
-        var unused =
+        var _ =
                 eventQueue.after(
                         delayNanos,
                         () -> {
@@ -103,7 +103,7 @@ final class LifecycleHooks {
                 host,
                 command,
                 TIMEOUT,
-                (isReply, text) -> {
+                (_, text) -> {
                     if (!text.startsWith("+"))
                         host.log().warning("A hook's " + command + " failed: " + text.strip());
                 });

@@ -123,7 +123,7 @@ public record Login(String user, String password) {
     private static String valueOf(Map<String, String> directives, String... names) {
         return Stream.of(names)
                 .flatMap(name -> WorldPlan.wordsOf(directives.getOrDefault(name, "")).stream())
-                .reduce("", (earlier, later) -> later);
+                .reduce("", (_, later) -> later);
     }
 
     private String toLines(String userDirective, String passwordDirective) {

@@ -139,8 +139,8 @@ public final class ManagedService {
             mode = oldConnections;
             log(master, EventNames.HANDS_OVER, "pauses writes for the failover");
         }
-        var unused =
-                result.whenComplete((successor, failure) -> {
+        var _ =
+                result.whenComplete((_, failure) -> {
                     if (isAccepted) mode = defaultMode;
                     if (failure == null) onCompleted.run();
                     else

@@ -50,7 +50,7 @@ final class MemoryLimiter {
     /// The first sample is queued, so that the checks of a run are in place before any kill.
     static MemoryLimiter attach(Host host, WorldPlan plan, EventQueue eventQueue) {
         var limiter = new MemoryLimiter(host, plan, eventQueue);
-        var unused = eventQueue.after(0, limiter::sample);
+        var _ = eventQueue.after(0, limiter::sample);
         return limiter;
     }
 
@@ -95,7 +95,7 @@ final class MemoryLimiter {
     }
 
     private void sample() {
-        var unused = eventQueue.after(SAMPLE_NANOS, this::sample);
+        var _ = eventQueue.after(SAMPLE_NANOS, this::sample);
         var node = host.components();
         if (node == null) {
             timeline.add(eventQueue.nanos(), MemoryUse.NONE);

@@ -133,7 +133,7 @@ final class Pod implements Host.Supervisor {
 
     /// Delivers an event after the current one, because effects cause events in turn.
     private void post(Kubelet.Event event) {
-        var unused = services.eventQueue.after(0, () -> handle(event));
+        var _ = services.eventQueue.after(0, () -> handle(event));
     }
 
     private void handle(Kubelet.Event event) {

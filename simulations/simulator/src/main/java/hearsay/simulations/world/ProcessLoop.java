@@ -127,13 +127,13 @@ final class ProcessLoop<M> implements ProcessDisk.Caller {
         if (nanos == 0) return;
         blockedUntilNanos = Math.max(blockedUntilNanos, eventQueue.nanos()) + nanos;
         block();
-        var unused = eventQueue.at(blockedUntilNanos, this::unblock);
+        var _ = eventQueue.at(blockedUntilNanos, this::unblock);
     }
 
     @Override
     public void blockUntil(CompletionStage<?> done) {
         block();
-        var unused = done.whenComplete((result, failure) -> unblock());
+        var _ = done.whenComplete((_, _) -> unblock());
     }
 
     /// Blocks in calls on the sockets of [NetworkEndpoint#forBlockingCalls].
@@ -141,12 +141,12 @@ final class ProcessLoop<M> implements ProcessDisk.Caller {
         var pending = done.toCompletableFuture();
         block();
         // The turn that completes the call ends first.
-        var unused = pending.thenRun(() -> eventQueue.after(0, this::unblockAfterCommand));
+        var _ = pending.thenRun(() -> eventQueue.after(0, this::unblockAfterCommand));
         pollUntil(pending, checkTimeout);
     }
 
     private void pollUntil(Future<?> done, Runnable check) {
-        var unused =
+        var _ =
                 eventQueue.at(
                         eventQueue.nanos() + TIMEOUT_POLL_NANOS,
                         () -> {

@@ -55,11 +55,11 @@ public final class ReplicationLag {
             else if (link.isUp())
                 sampleReplica(node.name(), replication.id(), replication.offset());
         }
-        var unused = eventQueue.after(PERIOD_NANOS, this::sample);
+        var _ = eventQueue.after(PERIOD_NANOS, this::sample);
     }
 
     private void sampleMaster(String id, long offset) {
-        var times = streams.computeIfAbsent(id, unused -> new TreeMap<>());
+        var times = streams.computeIfAbsent(id, _ -> new TreeMap<>());
         times.putIfAbsent(offset, eventQueue.nanos());
         if (times.size() > MAX_SAMPLES) times.pollFirstEntry();
     }
@@ -71,7 +71,7 @@ public final class ReplicationLag {
         // The lag stops growing when the master stops writing, for example because it is dead.
         long nanos =
                 oldestMissing == null ? 0 : times.lastEntry().getValue() - oldestMissing.getValue();
-        var own = peaks.computeIfAbsent(name, unused -> new ArrayList<>());
+        var own = peaks.computeIfAbsent(name, _ -> new ArrayList<>());
         var sample = new Peak(nanos, eventQueue.nanos());
         if (own.isEmpty() || (nanos == 0 && own.getLast().lagNanos > 0)) own.add(sample);
         else if (nanos > own.getLast().lagNanos) own.set(own.size() - 1, sample);

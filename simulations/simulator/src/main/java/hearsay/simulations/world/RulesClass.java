@@ -24,7 +24,7 @@ public record RulesClass(Class<? extends ProtocolRules> type, List<String> overr
                 throw new IllegalArgumentException(
                         "%s does not implement %s".formatted(name, ProtocolRules.class.getName()));
             var loaded = new RulesClass(type.asSubclass(ProtocolRules.class), overridesOf(type));
-            var unused = loaded.instantiate();
+            var _ = loaded.instantiate();
             return loaded;
         } catch (ClassNotFoundException e) {
             throw new IllegalArgumentException(

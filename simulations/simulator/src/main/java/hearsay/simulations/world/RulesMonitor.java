@@ -59,7 +59,7 @@ public final class RulesMonitor {
             return new ProtocolRules() {};
         }
         InvocationHandler handler =
-                (proxy, method, arguments) ->
+                (_, method, arguments) ->
                         method.isDefault()
                                 ? call(process, rules, method, arguments)
                                 : method.invoke(rules, arguments);

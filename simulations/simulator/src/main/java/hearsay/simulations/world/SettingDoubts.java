@@ -68,7 +68,7 @@ public final class SettingDoubts {
                 .removeIf(entry ->
                         !OwnDefaults.differsFromStock(
                                 entry.getKey(), entry.getValue(), plan.stock()));
-        ours.replaceAll((name, value) -> quoteIfEmpty(value));
+        ours.replaceAll((_, value) -> quoteIfEmpty(value));
         return new OwnDefaults(ours);
     }
 

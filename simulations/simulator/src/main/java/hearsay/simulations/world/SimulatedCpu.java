@@ -191,7 +191,7 @@ final class SimulatedCpu implements CommandCosts, TimedLoop.Owner, TurnComponent
 
     @Override
     public void yieldAfter(long nanos, Runnable onEnd) {
-        var unused =
+        var _ =
                 eventQueue.after(
                         loop.remainingNanos() + durationNanos,
                         () -> loop.runTimer(() -> turn.execute(onEnd)));

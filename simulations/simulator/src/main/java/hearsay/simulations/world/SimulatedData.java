@@ -165,7 +165,7 @@ final class SimulatedData implements DeclaredData {
         try {
             byte[] old = disk.exists(path) ? disk.read(path) : null;
             undoSave = old == null ? () -> disk.deleteDurably(path) : () -> disk.putFile(path, old);
-        } catch (IOException unreadable) {
+        } catch (IOException _) {
             undoSave = () -> disk.deleteDurably(path);
         }
         host.stall(logStall(Cause.SAVE, plan.rates().snapshot()), () -> undoSave = null);

@@ -48,7 +48,7 @@ final class SimulatedSentinel implements SimulatedProcess, SentinelListener {
 
     /// A simulated machine has no executables to run.
     private static final ProgramRunner NO_PROGRAMS =
-            (args, ended) -> {
+            (_, _) -> {
                 throw new IOException("No such file or directory");
             };
 
@@ -87,7 +87,7 @@ final class SimulatedSentinel implements SimulatedProcess, SentinelListener {
                         new CommandLine(
                                 Optional.of(Host.SENTINEL_CONF), false, host.lastDirectives()),
                         new SimulatedConfigFiles(disk),
-                        command -> true);
+                        _ -> true);
         var machine = dns == null ? SentinelMachine.NONE : new ResolvingMachine(host, dns);
         var environment =
                 new Environment(
@@ -98,8 +98,8 @@ final class SimulatedSentinel implements SimulatedProcess, SentinelListener {
                         host.log(),
                         new SimulatedMachine(
                                 FIRST_PID + host.startCount(),
-                                micros -> {},
-                                (done, check) -> {},
+                                _ -> {},
+                                (_, _) -> {},
                                 DeclaredData.NONE),
                         disk);
         var sentinelWorld =

@@ -113,7 +113,7 @@ public final class World implements AutoCloseable {
         this.plan = plan;
         this.behavior = behavior;
         simulation = new Simulation(seed);
-        costLedger.onOverflow(overflow -> simulation.halt());
+        costLedger.onOverflow(_ -> simulation.halt());
         rulesMonitor = plan.rules().map(rules -> new RulesMonitor(rules, eventQueue(), seed));
         infrastructure = new InfrastructureSetup(plan);
         network = new Network(simulation.eventQueue(), simulation.nextRandom());

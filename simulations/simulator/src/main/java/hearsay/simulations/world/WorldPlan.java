@@ -116,10 +116,10 @@ public record WorldPlan(
     public Topology topology() {
         var kind =
                 switch (members) {
-                    case Cluster cluster -> Topology.Kind.CLUSTER;
-                    case Monitored monitored -> Topology.Kind.SENTINEL;
-                    case Managed managed -> Topology.Kind.MANAGED;
-                    case Standalone standalone -> Topology.Kind.STANDALONE;
+                    case Cluster _ -> Topology.Kind.CLUSTER;
+                    case Monitored _ -> Topology.Kind.SENTINEL;
+                    case Managed _ -> Topology.Kind.MANAGED;
+                    case Standalone _ -> Topology.Kind.STANDALONE;
                 };
         return new Topology(
                 kind, masters(), replicas(), sentinelPlan().sentinels(), detectionTimeout());
@@ -227,8 +227,7 @@ public record WorldPlan(
             String prefix =
                     world.describePrograms()
                             + (world.rules().isPresent() ? " with the rules " : "");
-            Set<String> names =
-                    rulesByPrefix.computeIfAbsent(prefix, unused -> new LinkedHashSet<>());
+            Set<String> names = rulesByPrefix.computeIfAbsent(prefix, _ -> new LinkedHashSet<>());
             world.rules().ifPresent(rules -> names.add(rules.toString()));
         }
         return rulesByPrefix.entrySet().stream()
@@ -393,10 +392,10 @@ public record WorldPlan(
     /// Returns the time after which a silent master counts as failed.
     public Duration detectionTimeout() {
         return switch (members) {
-            case Cluster cluster -> nodeTimeout;
+            case Cluster _ -> nodeTimeout;
             case Monitored monitored -> monitored.sentinels().downAfter();
             case Managed managed -> managed.service().downAfter();
-            case Standalone standalone -> nodeTimeout;
+            case Standalone _ -> nodeTimeout;
         };
     }
 

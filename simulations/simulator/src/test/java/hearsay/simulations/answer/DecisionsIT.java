@@ -178,7 +178,7 @@ class DecisionsIT {
 
         Results results = new Experiment(variants).asChoice().run();
 
-        assertThat(new SweepReport(results, (variant, seed) -> "", "").summary())
+        assertThat(new SweepReport(results, (_, _) -> "", "").summary())
                 .contains("All limits are met in every case.", "met: not needed");
     }
 }

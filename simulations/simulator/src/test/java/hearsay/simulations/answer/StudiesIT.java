@@ -270,7 +270,7 @@ class StudiesIT {
     }
 
     private static String textOf(Results results) {
-        return new SweepReport(results, (variant, seed) -> "", "")
+        return new SweepReport(results, (_, _) -> "", "")
                 .text(false)
                 .origin("study")
                 .footer("See a run")

@@ -29,7 +29,7 @@ class DiskMirrorTest {
     void populate() throws IOException {
         disk.putFile("/data/old", "old".getBytes(UTF_8));
         mirror = new DiskMirror(directory, "/data", disk);
-        mirror.populate((name, content) -> content);
+        mirror.populate((_, content) -> content);
     }
 
     @AfterEach

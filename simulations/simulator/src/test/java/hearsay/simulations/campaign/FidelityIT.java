@@ -47,7 +47,7 @@ class FidelityIT {
 
     @BeforeAll
     static void requireCompiler() {
-        var unused = ExternalTools.require("cc");
+        var _ = ExternalTools.require("cc");
     }
 
     @Test

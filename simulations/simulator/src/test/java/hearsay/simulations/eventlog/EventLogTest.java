@@ -83,12 +83,12 @@ class EventLogTest {
         first.add(
                 eventLog.subscribe(
                         "votes",
-                        entry -> {
+                        _ -> {
                             received.add("first");
                             first.getFirst().stop();
                             second.getFirst().stop();
                         }));
-        second.add(eventLog.subscribe("votes", entry -> received.add("second")));
+        second.add(eventLog.subscribe("votes", _ -> received.add("second")));
         eventLog.note("7001", WorldEvent.of("votes", ""));
         eventLog.note("7001", WorldEvent.of("votes", ""));
 
@@ -98,7 +98,7 @@ class EventLogTest {
     @Test
     void entry_logged_by_listener_follows_its_trigger() {
         eventLog.subscribe(
-                "votes", entry -> eventLog.note("world", WorldEvent.of("pause", "pauses 7003")));
+                "votes", _ -> eventLog.note("world", WorldEvent.of("pause", "pauses 7003")));
         eventLog.note("7001", WorldEvent.of("votes", ""));
         assertThat(eventLog.entries())
                 .extracting(EventLogEntry::type)

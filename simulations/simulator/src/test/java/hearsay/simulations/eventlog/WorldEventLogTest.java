@@ -70,7 +70,7 @@ class WorldEventLogTest {
 
     private TrafficRecorder runFailover(long seed) throws Exception {
         try (var world = new World(WorldPlan.DEFAULT, seed)) {
-            var recorder = new TrafficRecorder(world, 0, node -> {});
+            var recorder = new TrafficRecorder(world, 0, _ -> {});
             world.network().setTap(recorder);
             world.runFor(12 * SECOND);
             world.eventLog().note("7000", WorldEvent.of(WorldEvent.CRASH, "is killed"));

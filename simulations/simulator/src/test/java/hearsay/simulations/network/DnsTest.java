@@ -21,11 +21,10 @@ class DnsTest {
                             Duration.ofSeconds(2),
                             Duration.ofSeconds(1)),
                     eventQueue,
-                    (name, answer, isFromClientCache) ->
-                            stale.add(answer + " " + isFromClientCache));
+                    (_, answer, isFromClientCache) -> stale.add(answer + " " + isFromClientCache));
 
     private void at(int seconds, Runnable action) {
-        var unused = eventQueue.at(seconds * 1_000_000_000L, action);
+        var _ = eventQueue.at(seconds * 1_000_000_000L, action);
         while (eventQueue.runNext()) {}
     }
 
@@ -52,7 +51,7 @@ class DnsTest {
     @Test
     void a_client_waits_for_a_lookup_and_then_uses_its_own_cache() {
         var links =
-                dns.forClient((host, port, timeoutMillis, listener) ->
+                dns.forClient((host, _, _, _) ->
                         connections.add(eventQueue.nanos() / 1_000_000_000 + " " + host));
         dns.publish("pod", "10.0.0.1");
         at(0, () -> links.open("pod", 6379, 1000, null));

@@ -186,7 +186,7 @@ class PathConditionsTest {
     private static List<Long> samples(String text) {
         var sampler = new LatencySampler(Latency.parse(text));
         var random = new SplittableRandom(1);
-        return LongStream.range(0, 20_000).map(i -> sampler.sample(random)).boxed().toList();
+        return LongStream.range(0, 20_000).map(_ -> sampler.sample(random)).boxed().toList();
     }
 
     private static double mean(String text) {

@@ -169,7 +169,7 @@ final class BrokenDisks {
                 public void sync() {
                     try {
                         file.sync();
-                    } catch (IOException ignored) {
+                    } catch (IOException _) {
                         // The next fsync succeeds.
                     }
                 }
@@ -188,7 +188,7 @@ final class BrokenDisks {
         public boolean exists(String path) {
             try {
                 return disk.exists(path);
-            } catch (IOException e) {
+            } catch (IOException _) {
                 return false;
             }
         }
@@ -252,7 +252,7 @@ final class BrokenDisks {
 
                 @Override
                 public void sync() {
-                    var unused = disk.background().submit(List.of(file::sync));
+                    var _ = disk.background().submit(List.of(file::sync));
                 }
             };
         }

@@ -33,7 +33,7 @@ class PreloadedProgramIT {
 
     @BeforeAll
     static void requireCompiler() {
-        var unused = ExternalTools.require("cc");
+        var _ = ExternalTools.require("cc");
     }
 
     @Test
@@ -163,7 +163,7 @@ class PreloadedProgramIT {
 
     private static void run(ServerProgram program) {
         Scenario scenario = ScenarioFile.read(SCENARIO, "test.conf", new TreeMap<>());
-        var unused = ScenarioRun.of(RealServers.apply(scenario, List.of(Optional.of(program))), 1);
+        var _ = ScenarioRun.of(RealServers.apply(scenario, List.of(Optional.of(program))), 1);
     }
 
     private static List<ProcessHandle> processesOf(Path program) {

@@ -109,9 +109,7 @@ class AnswerTextTest {
                                                 SeedResult.of(
                                                         ScenarioRun.of(variant.scenario(), 1)))))
                         .toList();
-        return new SweepReport(new Results(points, true), (variant, seed) -> "", "")
-                .text(false)
-                .toString();
+        return new SweepReport(new Results(points, true), (_, _) -> "", "").text(false).toString();
     }
 
     private static Scenario scenario(String text, Map<String, String> settings) {

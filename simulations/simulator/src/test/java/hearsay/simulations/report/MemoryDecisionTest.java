@@ -36,11 +36,11 @@ class MemoryDecisionTest {
         var runs = List.of(SeedResult.of(ScenarioRun.of(scenario, 1)));
         var point = new VariantResults(Variant.of(scenario, new SeedRange(1, 1)), runs);
         var results = new Results(List.of(point), true);
-        var decision = new Decision(results, (variant, seed) -> "");
+        var decision = new Decision(results, (_, _) -> "");
 
         assertThat(results.approved()).hasSize(approved);
         assertThat(decision.rows().getFirst().cells().getFirst().text()).isEqualTo(cell);
-        assertThat(new SweepReport(results, (variant, seed) -> "", "").summary())
+        assertThat(new SweepReport(results, (_, _) -> "", "").summary())
                 .contains(note, "the fault restart on 7001 at 1s.");
     }
 
@@ -62,12 +62,7 @@ class MemoryDecisionTest {
         var runs = List.of(SeedResult.of(ScenarioRun.of(scenario, 1)));
         var point = new VariantResults(Variant.of(scenario, new SeedRange(1, 1)), runs);
 
-        assertThat(
-                        new SweepReport(
-                                        new Results(List.of(point), true),
-                                        (variant, seed) -> "",
-                                        "")
-                                .summary())
+        assertThat(new SweepReport(new Results(List.of(point), true), (_, _) -> "", "").summary())
                 .contains("1 master and 1 replica")
                 .doesNotContain("down-after");
     }

@@ -88,7 +88,7 @@ class RecoveryAnswerTest {
                 new Results(List.of(VariantResults.of(List.of(good, run(STORM, ""), good))), true);
 
         assertThat(results.approved()).isEmpty();
-        assertThat(new SweepReport(results, (variant, seed) -> "", "").summary())
+        assertThat(new SweepReport(results, (_, _) -> "", "").summary())
                 .contains("STAYS DOWN", "a capacity of 50")
                 .doesNotContain("no overload");
         assertThat(String.join("\n", results.first().answer().sentences()))

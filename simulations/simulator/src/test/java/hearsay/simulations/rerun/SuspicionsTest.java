@@ -53,7 +53,7 @@ class SuspicionsTest {
                 new Rerunner(
                         AdviceFixture.rerunnerOf(first, OptionalInt.empty()).loader(),
                         OptionalInt.empty(),
-                        variants -> {
+                        _ -> {
                             throw new OutOfMemoryError();
                         });
 

@@ -97,7 +97,7 @@ class ExperimentIT {
     @Test
     void fresh_start_discards_earlier_runs_for_good() throws Exception {
         experiment(CALM, List.of(), true).run();
-        experiment(CALM, List.of(), false).until(run -> true).run();
+        experiment(CALM, List.of(), false).until(_ -> true).run();
         experiment(CALM, List.of(), true).run();
 
         assertThat(simulated).containsExactly(8L, 9L);

@@ -83,7 +83,7 @@ class ShrinkerTest {
     @Test
     void returns_last_violating_scenario_at_attempt_limit() {
         Predicate<Scenario> violates = candidate -> candidate.faults().size() >= 4;
-        var shrinker = new Shrinker(violates, step -> {}, 5);
+        var shrinker = new Shrinker(violates, _ -> {}, 5);
 
         Scenario smallest = shrinker.shrink(scenario);
 
@@ -93,7 +93,7 @@ class ShrinkerTest {
 
     private Scenario shrink(Predicate<Scenario> violates) {
         assertTrue(violates.test(scenario));
-        return new Shrinker(violates, step -> {}, MAX_ATTEMPTS).shrink(scenario);
+        return new Shrinker(violates, _ -> {}, MAX_ATTEMPTS).shrink(scenario);
     }
 
     private static boolean isSameFault(ScheduledFault first, ScheduledFault second) {

@@ -26,7 +26,7 @@ class CooperativeSchedulerIT {
     private static void sleepsForReal() {
         try {
             Thread.sleep(60_000);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

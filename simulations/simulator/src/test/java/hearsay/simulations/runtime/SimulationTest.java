@@ -117,7 +117,7 @@ class SimulationTest {
     private Behavior<String> tickingActor(Simulation simulation, String name, long everyMillis) {
         return Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay("tick", Duration.ofMillis(everyMillis));
-            return Behaviors.receiveMessage(tick -> {
+            return Behaviors.receiveMessage(_ -> {
                 events.add(name + " " + simulation.eventQueue().nanos() / 1_000_000);
                 return Behaviors.same();
             });

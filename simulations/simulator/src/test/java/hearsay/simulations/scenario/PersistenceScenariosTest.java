@@ -159,7 +159,7 @@ class PersistenceScenariosTest {
         var sorted = new TreeMap<>(settings);
         return OUTCOME_CACHE.computeIfAbsent(
                 name + sorted + seed,
-                run -> {
+                _ -> {
                     var result = ScenarioRun.of(ScenarioCatalogue.scenario(name, sorted), seed);
                     return new Outcome(violatedInvariants(result), result.metrics());
                 });

@@ -26,7 +26,7 @@ class RealSnapshotTimeIT {
         "valkey-9.1, 9mb, false"
     })
     void snapshot_takes_the_time_of_its_size(String version, String limit, boolean loops) {
-        var unused = ExternalTools.require("cc");
+        var _ = ExternalTools.require("cc");
         String text =
                 """
                 world {

@@ -118,8 +118,7 @@ class ScaledLoadTest {
             int capacity, String scale, State state) {
         String costs = "capacity { commands = %s, scale = %s }".formatted(capacity, scale);
         var scenario = parse(TEMPLATE.formatted(costs, "3s"));
-        var reruns =
-                new LoadReruns(ScaledScenario.of(scenario), trial(true), other -> trial(false));
+        var reruns = new LoadReruns(ScaledScenario.of(scenario), trial(true), _ -> trial(false));
 
         assertThat(reruns.checkScale(recovered()).worst().state()).isEqualTo(state);
     }
@@ -157,7 +156,7 @@ class ScaledLoadTest {
                 new LoadReruns(
                         ScaledScenario.of(parse(LARGE)),
                         trial(true),
-                        other -> new LoadReruns.Trial(undecided, 0, false));
+                        _ -> new LoadReruns.Trial(undecided, 0, false));
 
         assertThat(reruns.addOtherCapacities(recovered()).margin().orElseThrow().isNarrow())
                 .isTrue();

@@ -17,7 +17,7 @@ class SyncMessagesTest {
 
     private static final String FULLRESYNC = "+FULLRESYNC " + "a".repeat(40) + " 7\r\n";
 
-    private final Wiretap wiretap = new Wiretap(this, () -> 0, (nanos, task) -> {});
+    private final Wiretap wiretap = new Wiretap(this, () -> 0, (_, _) -> {});
     private final Wiretap.Channel channel = wiretap.new Channel(7000, 7001, false);
 
     @Test
@@ -60,7 +60,7 @@ class SyncMessagesTest {
     @Test
     void new_recording_forgets_a_sync_whose_bytes_it_has_missed() {
         assertThat(decode(FULLRESYNC, "$4\r\n")).hasSize(2);
-        wiretap.subscribe(message -> {}).run();
+        wiretap.subscribe(_ -> {}).run();
 
         assertThat(decode("*1\r\n$4\r\nPING\r\n")).isEmpty();
     }

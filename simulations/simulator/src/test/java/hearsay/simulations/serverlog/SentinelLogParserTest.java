@@ -18,7 +18,7 @@ class SentinelLogParserTest {
     private static final InstanceAddress OLD = InstanceAddress.of("10.0.0.1", 7000);
     private static final InstanceAddress NEW = InstanceAddress.of("10.0.0.2", 7001);
 
-    private final SentinelLogParser parser = new SentinelLogParser(master -> 3);
+    private final SentinelLogParser parser = new SentinelLogParser(_ -> 3);
 
     @Test
     void reads_the_steps_of_a_failover() {

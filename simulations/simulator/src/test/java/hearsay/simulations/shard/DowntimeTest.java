@@ -105,7 +105,7 @@ class DowntimeTest {
     }
 
     private Reading longest(BlindSpots.Spot... spots) {
-        return new Downtime(TWENTY_SECONDS, vacancies, requests, failure -> false, List.of(spots))
+        return new Downtime(TWENTY_SECONDS, vacancies, requests, _ -> false, List.of(spots))
                 .longest();
     }
 

@@ -67,7 +67,7 @@ class ShardHistoryOnRealServersIT {
     }
 
     private static void compare(long seed) {
-        var unused = ExternalTools.require("cc");
+        var _ = ExternalTools.require("cc");
         var random = new SplittableRandom(seed);
         int masters = List.of(1, 3, 4, 5).get(random.nextInt(4));
         Map<String, Integer> faultMillis = new TreeMap<>();

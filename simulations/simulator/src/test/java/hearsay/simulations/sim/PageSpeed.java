@@ -143,7 +143,7 @@ class PageSpeed {
     /// Returns the median load time in milliseconds.
     private static int medianLoadMillis(URI page, Browser browser) {
         return IntStream.range(0, REPETITIONS)
-                .map(time -> {
+                .map(_ -> {
                     browser.open(page);
                     return Integer.parseInt(
                             browser.executeScript("return Math.round(" + FIRST_PAINT + ")"));

@@ -64,7 +64,7 @@ class RealServersIT {
 
     @BeforeAll
     static void requireCompiler() {
-        var unused = ExternalTools.require("cc");
+        var _ = ExternalTools.require("cc");
     }
 
     @ParameterizedTest
@@ -378,7 +378,7 @@ class RealServersIT {
     private static String execute(Object command, String... arguments) {
         var output = new StringWriter();
         var writer = new PrintWriter(output, true);
-        var unused = new CommandLine(command).setOut(writer).setErr(writer).execute(arguments);
+        var _ = new CommandLine(command).setOut(writer).setErr(writer).execute(arguments);
         return output.toString();
     }
 

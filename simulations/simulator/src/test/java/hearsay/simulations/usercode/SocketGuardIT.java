@@ -36,7 +36,7 @@ class SocketGuardIT {
         public void work(Worker worker) {
             try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
                 socket.getOutputStream().write(1);
-            } catch (IOException | RuntimeException e) {
+            } catch (IOException | RuntimeException _) {
                 worker.begins("fails", "to connect").close();
             }
         }

@@ -79,7 +79,7 @@ public final class ClientBenchmark implements Outcome, LinkListener {
     private long measureNanos(Runnable request) {
         long startNanos = System.nanoTime();
         for (int i = 0; i < REQUESTS_PER_ROUND; i++) {
-            var unused = eventQueue.after(2_000_000, request);
+            var _ = eventQueue.after(2_000_000, request);
             while (eventQueue.runNextUntil(eventQueue.nanos() + 2_000_000)) {}
         }
         return (System.nanoTime() - startNanos) / REQUESTS_PER_ROUND;

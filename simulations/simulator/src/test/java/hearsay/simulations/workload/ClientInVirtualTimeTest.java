@@ -172,7 +172,7 @@ class ClientInVirtualTimeTest {
 
     @Test
     void does_not_retry_transaction_after_connection_loss() {
-        var node = serve(7000, request -> "");
+        var node = serve(7000, _ -> "");
         var client = open(RetryPolicy.DEFAULT);
         client.transact(recordAs("EXEC"), RequestOptions.NONE, debit(), credit());
         runFor(5);
@@ -225,7 +225,7 @@ class ClientInVirtualTimeTest {
     }
 
     private FakeNode serve(int port, String reply) {
-        return serve(port, request -> reply);
+        return serve(port, _ -> reply);
     }
 
     private FakeNode serve(int port, Function<List<String>, String> script) {
@@ -259,7 +259,7 @@ class ClientInVirtualTimeTest {
 
     private void runFor(long millis) {
         long end = eventQueue.nanos() + millis * MILLI;
-        var unused = eventQueue.at(end, () -> {});
+        var _ = eventQueue.at(end, () -> {});
         while (eventQueue.runNextUntil(end)) {}
     }
 

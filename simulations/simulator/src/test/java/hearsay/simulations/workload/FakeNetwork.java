@@ -58,7 +58,7 @@ final class FakeNetwork implements Links {
     }
 
     private void afterDelay(Runnable action) {
-        var unused = eventQueue.after(delayNanos, action);
+        var _ = eventQueue.after(delayNanos, action);
     }
 
     private final class FakeLink implements Link {

@@ -67,7 +67,7 @@ class SentinelClientInVirtualTimeTest {
         var openFuture = openAsync();
         runFor(300);
         assertThat(openFuture).isNotDone();
-        reportedMasters.replaceAll((sentinel, master) -> 6380);
+        reportedMasters.replaceAll((_, _) -> 6380);
         roles.put(6380, "master");
         runFor(1_000);
         assertThat(openFuture.join().master()).isEqualTo(endpoint(6380));
@@ -75,7 +75,7 @@ class SentinelClientInVirtualTimeTest {
 
     @Test
     void fails_fast_for_unknown_master_name() {
-        reportedMasters.replaceAll((sentinel, master) -> 0);
+        reportedMasters.replaceAll((_, _) -> 0);
         var openFuture = openAsync();
         runFor(100);
         assertThat(openFuture).isCompletedExceptionally();
@@ -178,7 +178,7 @@ class SentinelClientInVirtualTimeTest {
     }
 
     private void promoteReplica() {
-        reportedMasters.replaceAll((sentinel, master) -> 6380);
+        reportedMasters.replaceAll((_, _) -> 6380);
         roles.put(6379, "slave");
         roles.put(6380, "master");
     }
@@ -281,7 +281,7 @@ class SentinelClientInVirtualTimeTest {
 
     private void runFor(long millis) {
         long end = eventQueue.nanos() + millis * MILLI;
-        var unused = eventQueue.at(end, () -> {});
+        var _ = eventQueue.at(end, () -> {});
         while (eventQueue.runNextUntil(end)) {}
     }
 }

@@ -215,7 +215,7 @@ class SubscriberInVirtualTimeTest {
 
     private void runFor(long millis) {
         long end = eventQueue.nanos() + millis * MILLI;
-        var unused = eventQueue.at(end, () -> {});
+        var _ = eventQueue.at(end, () -> {});
         while (eventQueue.runNextUntil(end)) {}
     }
 

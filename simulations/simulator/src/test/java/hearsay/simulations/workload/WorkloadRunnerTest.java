@@ -34,7 +34,7 @@ class WorkloadRunnerTest {
 
     @Test
     void final_counter_values_match_acknowledged_increments() {
-        run(workload(Workload.Kind.COUNTERS, 500, 4), world -> {});
+        run(workload(Workload.Kind.COUNTERS, 500, 4), _ -> {});
         var increments = new TreeMap<String, Long>();
         for (var operation : successfulOperations(ClientCall.INCR))
             increments.merge(operation.key(), 1L, Long::sum);
@@ -49,7 +49,7 @@ class WorkloadRunnerTest {
 
     @Test
     void register_workload_is_linearizable() {
-        run(workload(Workload.Kind.REGISTERS, 500, 4), world -> {});
+        run(workload(Workload.Kind.REGISTERS, 500, 4), _ -> {});
         assertThat(successfulOperations(ClientCall.SET)).hasSizeGreaterThan(600);
         assertThat(successfulOperations(ClientCall.GETSET)).hasSizeGreaterThan(100);
         assertThat(
@@ -65,7 +65,7 @@ class WorkloadRunnerTest {
 
     @Test
     void lists_keep_all_elements_in_consistent_order() {
-        run(workload(Workload.Kind.LISTS, 300, 4), world -> {});
+        run(workload(Workload.Kind.LISTS, 300, 4), _ -> {});
         for (var read : readBack(ClientCall.LRANGE))
             assertThat(numbers(read))
                     .containsExactlyInAnyOrderElementsOf(addedValues(ClientCall.RPUSH, read.key()));
@@ -75,7 +75,7 @@ class WorkloadRunnerTest {
 
     @Test
     void sets_keep_all_added_members() {
-        run(workload(Workload.Kind.SETS, 300, 4), world -> {});
+        run(workload(Workload.Kind.SETS, 300, 4), _ -> {});
         for (var read : readBack(ClientCall.SMEMBERS))
             assertThat(new TreeSet<>(numbers(read)))
                     .isEqualTo(new TreeSet<>(addedValues(ClientCall.SADD, read.key())));
@@ -85,7 +85,7 @@ class WorkloadRunnerTest {
     @ParameterizedTest
     @EnumSource(names = {"TRANSFERS", "SCRIPTS"})
     void transfers_preserve_total_balance(Workload.Kind kind) {
-        run(workload(kind, 300, 4), world -> {});
+        run(workload(kind, 300, 4), _ -> {});
         assertThat(successfulOperations(ClientCall.MSET)).hasSize(20);
         assertThat(successfulOperations(ClientCall.TRANSFER)).hasSizeGreaterThan(400);
         assertThat(successfulOperations(ClientCall.MGET)).hasSizeGreaterThan(400);
@@ -96,7 +96,7 @@ class WorkloadRunnerTest {
 
     @Test
     void every_subscriber_receives_every_message() {
-        run(workload(Workload.Kind.PUBSUB, 100, 4), world -> {});
+        run(workload(Workload.Kind.PUBSUB, 100, 4), _ -> {});
         assertThat(successfulOperations(ClientCall.PUBLISH)).hasSizeBetween(350, 450);
         // Messages published before a client subscribed are missed.
         assertThat(successfulOperations(ClientCall.MESSAGE).size())
@@ -107,7 +107,7 @@ class WorkloadRunnerTest {
 
     @Test
     void consumer_group_reads_each_message_once_and_claims_pending() {
-        run(workload(Workload.Kind.STREAMS, 100, 4), world -> {});
+        run(workload(Workload.Kind.STREAMS, 100, 4), _ -> {});
         var addedMessages = new TreeSet<Long>();
         for (var operation : successfulOperations(ClientCall.XADD))
             addedMessages.add(operation.argument());
@@ -147,7 +147,7 @@ class WorkloadRunnerTest {
                         1,
                         base.start(),
                         base.end()),
-                world -> {});
+                _ -> {});
         assertThat(successfulOperations(ClientCall.WAIT))
                 .hasSameSizeAs(successfulOperations(ClientCall.INCR));
         assertThat(successfulOperations(ClientCall.WAIT))
@@ -160,7 +160,7 @@ class WorkloadRunnerTest {
 
     @Test
     void unthrottled_client_sends_operations_sequentially() {
-        run(workload(Workload.Kind.COUNTERS, 0, 1), world -> {});
+        run(workload(Workload.Kind.COUNTERS, 0, 1), _ -> {});
         long previousCompletedNanos = 0;
         for (var operation : operations()) {
             if (operation.client() != 0) continue;
@@ -175,7 +175,7 @@ class WorkloadRunnerTest {
         run(
                 workload(Workload.Kind.COUNTERS, 500, 12),
                 world -> {
-                    var unused = world.eventQueue().after(2 * SECOND, world.host(7000)::crash);
+                    var _ = world.eventQueue().after(2 * SECOND, world.host(7000)::crash);
                 });
         long unknownCount =
                 operations().stream()
@@ -195,7 +195,7 @@ class WorkloadRunnerTest {
                 workload(Workload.Kind.TRANSFERS, 300, 12),
                 world -> {
                     var eventQueue = world.eventQueue();
-                    var unused =
+                    var _ =
                             List.of(
                                     eventQueue.after(2 * SECOND, world.host(7001)::powerCut),
                                     eventQueue.after(3 * SECOND, world.host(7002)::pause),
@@ -209,9 +209,9 @@ class WorkloadRunnerTest {
 
     @Test
     void history_is_deterministic_per_seed() {
-        run(workload(Workload.Kind.REGISTERS, 300, 4), world -> {});
+        run(workload(Workload.Kind.REGISTERS, 300, 4), _ -> {});
         var secondRun = new WorkloadRunnerTest();
-        secondRun.run(workload(Workload.Kind.REGISTERS, 300, 4), world -> {});
+        secondRun.run(workload(Workload.Kind.REGISTERS, 300, 4), _ -> {});
         assertThat(secondRun.history.hash()).isEqualTo(history.hash());
         assertThat(secondRun.history.size()).isEqualTo(history.size());
     }

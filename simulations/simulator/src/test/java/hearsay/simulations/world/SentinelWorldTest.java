@@ -156,8 +156,7 @@ class SentinelWorldTest {
             var core = host.sentinel();
             if (core == null) continue;
             var address = core.masterAddress(SentinelPlan.MASTER_NAME);
-            int reportedPort =
-                    address instanceof MasterAddress(var ip, int masterPort) ? masterPort : 0;
+            int reportedPort = address instanceof MasterAddress(_, int masterPort) ? masterPort : 0;
             if (port != 0 && port != reportedPort) return 0;
             port = reportedPort;
         }

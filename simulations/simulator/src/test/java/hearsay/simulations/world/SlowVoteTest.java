@@ -19,7 +19,7 @@ final class SlowVoteTest {
         try (var world = new World(plan, 4)) {
             world.runFor(20 * SECOND);
             var slowSentinel = world.sentinels().getFirst();
-            slowSentinel.disk().slowDown(new DiskSpeed(random -> 20 * SECOND, 0));
+            slowSentinel.disk().slowDown(new DiskSpeed(_ -> 20 * SECOND, 0));
             world.host(7000).crash();
             world.runFor(10 * SECOND);
 

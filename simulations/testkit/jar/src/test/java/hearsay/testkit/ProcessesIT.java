@@ -88,7 +88,7 @@ class ProcessesIT {
                     Cluster.start(new ClusterOptions(1, 1, 15_000, List.of()), Processes.jvms(2))) {
                 cluster.replica(0).pause();
                 System.out.println("paused");
-                var unused = System.in.read();
+                var _ = System.in.read();
             }
         }
     }

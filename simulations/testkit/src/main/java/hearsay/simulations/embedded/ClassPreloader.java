@@ -31,7 +31,7 @@ final class ClassPreloader {
     static void await() {
         try {
             LOADER_THREAD.join();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -117,7 +117,7 @@ final class EmbeddedMachines implements Processes, Machines {
         var hits = new HitCounter(backend.eventLog());
         try {
             disk(port).lose(pathOf(name), hits::hit);
-        } catch (IOException e) {
+        } catch (IOException _) {
             throw new InvalidFaultException(
                     "file",
                     "expected a file that node %s has, but was \"%s\"".formatted(port, name));

@@ -104,7 +104,7 @@ abstract class EmbeddedProcess<M> {
     private void retryHeldTraffic() {
         try {
             loop.execute(links::applyPartition);
-        } catch (RejectedExecutionException exited) {
+        } catch (RejectedExecutionException _) {
             // The process has exited.
         }
     }
@@ -248,7 +248,7 @@ abstract class EmbeddedProcess<M> {
                         server,
                         clients,
                         new LoopTimers(loop),
-                        link -> false);
+                        _ -> false);
         faultInterceptor = withFaults;
         ready.complete(withFaults);
     }
@@ -344,7 +344,7 @@ abstract class EmbeddedProcess<M> {
     private static void awaitLatch(CountDownLatch latch) {
         try {
             latch.await();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -363,9 +363,9 @@ abstract class EmbeddedProcess<M> {
                 loop.submit(() -> loop.schedule(() -> {}, CATCH_UP_MILLIS, TimeUnit.MILLISECONDS))
                         .get(1, TimeUnit.SECONDS)
                         .get(1, TimeUnit.SECONDS);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException busy) {
+        } catch (ExecutionException | TimeoutException _) {
             // The process runs a long command.
         }
     }
@@ -405,7 +405,7 @@ abstract class EmbeddedProcess<M> {
     private static void await(Future<?> future) {
         try {
             future.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException failed) {
             throw new IllegalStateException("a node did not stop", failed);

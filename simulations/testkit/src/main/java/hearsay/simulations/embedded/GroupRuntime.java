@@ -94,7 +94,7 @@ final class GroupRuntime implements AutoCloseable {
             if (jvm.system().executionContext() instanceof MessageDispatcher dispatcher)
                 dispatcher.shutdown();
             EventLoops.close(loopNames(), SHUTDOWN_TIMEOUT_SECONDS * 1000);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
             throw new IllegalStateException("the actor system did not terminate", e);

@@ -118,7 +118,7 @@ final class ImpairedLinks implements Links {
         private void schedule(long nanos) {
             if (isScheduled) return;
             isScheduled = true;
-            var unused = loop.schedule(this::deliver, nanos, TimeUnit.NANOSECONDS);
+            var _ = loop.schedule(this::deliver, nanos, TimeUnit.NANOSECONDS);
         }
 
         private void deliver() {
@@ -198,7 +198,7 @@ final class ImpairedLinks implements Links {
                 return;
             }
             isClosePending = true;
-            inbound.add(new byte[0], part -> notifyClosed());
+            inbound.add(new byte[0], _ -> notifyClosed());
         }
 
         private void notifyClosed() {
@@ -239,7 +239,7 @@ final class ImpairedLinks implements Links {
             inbound.clear();
             if (isClosePending) notifyClosed();
             else if (immediately || outbound.canBeBypassed()) socket().close(immediately);
-            else outbound.add(new byte[0], part -> socket().close(false));
+            else outbound.add(new byte[0], _ -> socket().close(false));
         }
 
         @Override

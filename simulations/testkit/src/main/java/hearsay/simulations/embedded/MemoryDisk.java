@@ -162,7 +162,7 @@ public final class MemoryDisk implements Disk {
         requireDirectory(Disk.parentOf(path));
         var onHit = onMissed.remove(path);
         if (onHit != null) onHit.run();
-        return files.computeIfAbsent(path, missing -> new MemoryFile());
+        return files.computeIfAbsent(path, _ -> new MemoryFile());
     }
 
     @Override

@@ -133,7 +133,7 @@ public final class MemoryMachine {
                         commandLine(), new MemoryFiles(home.disk()), SentinelCommands::isCommand);
         var file = new AtomicFile(home.disk(), NodeHome.REDIS_CONF);
         ProgramRunner noPrograms =
-                (arguments, onExit) -> {
+                (_, _) -> {
                     throw new IOException("No such file or directory");
                 };
         var world =

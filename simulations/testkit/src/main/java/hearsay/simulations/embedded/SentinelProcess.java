@@ -36,7 +36,7 @@ final class SentinelProcess extends EmbeddedProcess<SentinelActor.Message>
 
     /// Sentinels in tests run no scripts.
     private static final ProgramRunner NO_PROGRAMS =
-            (args, ended) -> {
+            (_, _) -> {
                 throw new IOException("No such file or directory");
             };
 
@@ -74,7 +74,7 @@ final class SentinelProcess extends EmbeddedProcess<SentinelActor.Message>
 
     @Override
     public void onFirstTickDue(Runnable tick) {
-        var unused = mayMonitor.thenRun(tick);
+        var _ = mayMonitor.thenRun(tick);
     }
 
     @Override
@@ -83,7 +83,7 @@ final class SentinelProcess extends EmbeddedProcess<SentinelActor.Message>
                 RedisConf.readSentinel(
                         new CommandLine(Optional.of(NodeHome.REDIS_CONF), false, ""),
                         new MemoryFiles(home().disk()),
-                        command -> true);
+                        _ -> true);
         configureTls(config.settings());
         // A small group rarely splits its vote, and must start quickly.
         if (context().isLarge() && !IS_ELECTION_WARM.getAndSet(true))

@@ -22,7 +22,7 @@ final class Timer implements AutoCloseable {
 
     void schedule(long nanos, Runnable task) {
         if (executor.isShutdown()) return;
-        var unused = executor.schedule(task, nanos, TimeUnit.NANOSECONDS);
+        var _ = executor.schedule(task, nanos, TimeUnit.NANOSECONDS);
     }
 
     @Override

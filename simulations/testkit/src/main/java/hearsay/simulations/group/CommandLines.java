@@ -61,7 +61,7 @@ public final class CommandLines {
 
     private static String summary(Reply reply) {
         return switch (reply) {
-            case Reply.Nil nil -> "(nil)";
+            case Reply.Nil _ -> "(nil)";
             case Reply.Array array ->
                     array.items().stream()
                             .limit(MAX_REPLY_CHARS)

@@ -489,7 +489,7 @@ public abstract class Group
 
     @Override
     public void partition(int[]... groups) {
-        var unused = countedPartition(groups);
+        var _ = countedPartition(groups);
     }
 
     @Override

@@ -32,7 +32,7 @@ public final class GroupClientFaults {
     static {
         // Loads the classes while the first group starts, so that the first fault is not late.
         var rule = ClientFaultSyntax.parse("drop-reply", Map.of("command", "INCR", "times", "1"));
-        var unused = ClientFaultSyntax.format(rule);
+        var _ = ClientFaultSyntax.format(rule);
     }
 
     public GroupClientFaults(ClientFaults faults, EventSink eventLog) {

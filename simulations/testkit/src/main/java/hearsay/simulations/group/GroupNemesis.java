@@ -120,7 +120,7 @@ public final class GroupNemesis implements AutoCloseable {
         FaultWatch watch = fault instanceof Fault.Client(var rule) ? watchOf(rule) : nodeWatch;
         var injected = new Injected(request, text, injection, nemesis, watch);
         if (request.duration().isPresent()) {
-            var unused =
+            var _ =
                     timer.schedule(
                             () -> expire(injected),
                             request.duration().get().toNanos(),
@@ -131,18 +131,18 @@ public final class GroupNemesis implements AutoCloseable {
 
     private static FaultWatch.Scope scopeOf(Fault fault) {
         return switch (fault) {
-            case Fault.LoseWrites loss -> FaultWatch.Scope.WRITES;
-            case Fault.Client client -> FaultWatch.Scope.NODES;
-            case Fault.Pause pause -> FaultWatch.Scope.PAUSE;
-            case Fault.OnProcesses outage -> FaultWatch.Scope.OUTAGE;
-            case Fault.Restart restart -> FaultWatch.Scope.DISCONNECTION;
-            case Fault.RollingRestart restart -> FaultWatch.Scope.DISCONNECTION;
-            case Fault.ManagedFailover failover -> FaultWatch.Scope.DISCONNECTION;
+            case Fault.LoseWrites _ -> FaultWatch.Scope.WRITES;
+            case Fault.Client _ -> FaultWatch.Scope.NODES;
+            case Fault.Pause _ -> FaultWatch.Scope.PAUSE;
+            case Fault.OnProcesses _ -> FaultWatch.Scope.OUTAGE;
+            case Fault.Restart _ -> FaultWatch.Scope.DISCONNECTION;
+            case Fault.RollingRestart _ -> FaultWatch.Scope.DISCONNECTION;
+            case Fault.ManagedFailover _ -> FaultWatch.Scope.DISCONNECTION;
             case Fault.Partition partition
                     when partition.clients() != Fault.Partition.Clients.EVERYWHERE ->
                     FaultWatch.Scope.BETWEEN_NODES_AND_CLIENTS;
-            case Fault.OnNetwork network -> FaultWatch.Scope.BETWEEN_NODES;
-            case Fault.ResetLinks reset -> FaultWatch.Scope.BETWEEN_NODES;
+            case Fault.OnNetwork _ -> FaultWatch.Scope.BETWEEN_NODES;
+            case Fault.ResetLinks _ -> FaultWatch.Scope.BETWEEN_NODES;
             default -> FaultWatch.Scope.NODES;
         };
     }
@@ -151,7 +151,7 @@ public final class GroupNemesis implements AutoCloseable {
     private List<Integer> watchedPorts(Fault fault, Target target) {
         Optional<LiveTargetResolver.Node<Integer>> source =
                 switch (fault) {
-                    case Fault.ManualFailover failover ->
+                    case Fault.ManualFailover _ ->
                             testbed.roles().masterFor(target.ports().getFirst());
                     case Fault.Reshard move -> testbed.roles().ownerOf(move.first());
                     default -> Optional.empty();

@@ -160,7 +160,7 @@ final class GroupRecording implements ProtocolRecording {
     public boolean deliver(Entry message) {
         if (readsLogs) return false;
         Occurrence occurrence = occurrenceOf(message);
-        group.log("bus", "--- delivers " + occurrence.describe(field -> false));
+        group.log("bus", "--- delivers " + occurrence.describe(_ -> false));
         return group.backend().onWiretap(wiretap -> wiretap.release(occurrence));
     }
 

@@ -118,9 +118,9 @@ public abstract class GroupTestbed implements LiveTestbed, Network {
         Effect effect = backend.onWiretap(wiretap -> wiretap.hold(target, fault).toEffect());
         Runnable unsubscribe =
                 backend.onWiretap(
-                        wiretap -> wiretap.subscribe(message -> backend.eventLog().signalChange()));
+                        wiretap -> wiretap.subscribe(_ -> backend.eventLog().signalChange()));
         return effect.withUndo(() ->
-                backend.onWiretap(wiretap -> {
+                backend.onWiretap(_ -> {
                     unsubscribe.run();
                     effect.undo().run();
                     return true;

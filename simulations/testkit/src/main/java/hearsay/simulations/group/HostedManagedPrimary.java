@@ -65,7 +65,7 @@ public final class HostedManagedPrimary extends HostedServers implements Managed
     @Override
     GroupNode replaceMaster(LiveTargetResolver.Node<GroupNode> master, Runnable crash) {
         if (master() == master.port()) {
-            var unused = backend.failover(oldConnections);
+            var _ = backend.failover(oldConnections);
         }
         crash.run();
         return node(awaitMasterOtherThan(master.port()));

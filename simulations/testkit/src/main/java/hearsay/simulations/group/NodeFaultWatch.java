@@ -214,7 +214,7 @@ final class NodeFaultWatch implements FaultWatch {
 
     @Override
     public Optional<Doubt> doubt() {
-        return findMiss().filter(miss -> isMissStrict());
+        return findMiss().filter(_ -> isMissStrict());
     }
 
     @Override
@@ -318,9 +318,7 @@ final class NodeFaultWatch implements FaultWatch {
     }
 
     private boolean precedesFirstUse() {
-        return !followsSetUp
-                && window.connections().isEmpty()
-                && !window.mayFollow(command -> true);
+        return !followsSetUp && window.connections().isEmpty() && !window.mayFollow(_ -> true);
     }
 
     boolean hasReachedApplication() {

@@ -60,7 +60,7 @@ public final class OperatorConnections implements AutoCloseable {
 
     /// Makes all connections use database 0 again.
     void leaveDatabases() {
-        var unused =
+        var _ =
                 locked(() -> {
                     databases.keySet().stream()
                             .map(connections::remove)

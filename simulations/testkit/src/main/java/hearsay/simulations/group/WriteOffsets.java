@@ -38,10 +38,10 @@ final class WriteOffsets implements Propagation.Sink, MasterWrites {
     @Override
     public void stop() {
         if (!node.isResponsive()) return;
-        var unused =
+        var _ =
                 backend.onNode(
                         node.port(),
-                        components -> {
+                        _ -> {
                             master.server().propagation().remove(this);
                             return true;
                         });

@@ -53,7 +53,7 @@ final class BundledClasses {
     }
 
     static BundledClasses all(BundledJars bundle) {
-        return new BundledClasses(bundle.unpack(name -> true));
+        return new BundledClasses(bundle.unpack(_ -> true));
     }
 
     /// @param name the resource name, such as `akka/actor/Actor.class`

@@ -104,7 +104,7 @@ final class BundledJars {
             Files.setLastModifiedTime(home, FileTime.from(Instant.now()));
             if (isNew) removeUnused(cacheDirectory());
             return home;
-        } catch (IOException notWritable) {
+        } catch (IOException _) {
             return createTemporaryHome();
         }
     }
@@ -173,7 +173,7 @@ final class BundledJars {
         try (var homes = Files.newDirectoryStream(caches, DIRECTORY_PREFIX + "*")) {
             for (Path home : homes)
                 if (Files.getLastModifiedTime(home).toInstant().isBefore(limit)) delete(home);
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException | UncheckedIOException _) {
             // Another test JVM may be removing them too.
         }
     }
@@ -182,7 +182,7 @@ final class BundledJars {
         try (var tree = Files.walk(root)) {
             for (Path file : tree.sorted(Comparator.reverseOrder()).toList())
                 Files.deleteIfExists(file);
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException | UncheckedIOException _) {
             // The remaining files only take up space.
         }
     }

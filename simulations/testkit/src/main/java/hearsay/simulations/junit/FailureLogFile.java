@@ -23,7 +23,7 @@ final class FailureLogFile {
             try {
                 Files.createDirectories(file.toAbsolutePath().getParent());
                 return Files.writeString(file, eventLog);
-            } catch (IOException e) {
+            } catch (IOException _) {
                 return null; // Do not mask the test failure.
             }
         }

@@ -42,8 +42,7 @@ public final class SimulatedExtension
             if (!(element instanceof Class<?> type)) continue;
             if (!isSimulated(context, type)) RealTimeSetUp.refuse(type);
             for (var field :
-                    ReflectionSupport.findFields(
-                            type, any -> true, HierarchyTraversalMode.TOP_DOWN))
+                    ReflectionSupport.findFields(type, _ -> true, HierarchyTraversalMode.TOP_DOWN))
                 refuseExtensions(field);
         }
         return ConditionEvaluationResult.enabled("no other extension applies");

@@ -59,7 +59,7 @@ public final class SpringContexts implements ContextCustomizerFactory {
             for (var annotation : annotations) {
                 var lease = Kind.pool().leaseForApplication(annotation);
                 ApplicationListener<ContextRefreshedEvent> refreshListener =
-                        event -> lease.snapshotKeys();
+                        _ -> lease.snapshotKeys();
                 context.addApplicationListener(refreshListener);
             }
             // With several groups, the test itself must specify which one the application uses.

@@ -61,9 +61,9 @@ final class StaticInitializerProbe {
 
     private static void initialize(Function<String, Class<?>> copies, Class<?> type) {
         try {
-            var unused = copies.apply(type.getName());
+            var _ = copies.apply(type.getName());
             Thread.sleep(WATCH_MILLIS);
-        } catch (LinkageError | InterruptedException e) {
+        } catch (LinkageError | InterruptedException _) {
             // The same error occurs in the test itself, which reports it.
         }
     }

@@ -117,9 +117,9 @@ final class VirtualTimeouts {
         // After a pause of the process, the method may return before the timer's thread has run.
         boolean hasExpired = interrupt.getDelay(TimeUnit.NANOSECONDS) <= 0;
         interrupt.cancel(false);
-        var unused = timer.shutdownNow();
+        var _ = timer.shutdownNow();
         if (hasExpired) {
-            boolean unusedStatus = Thread.interrupted();
+            boolean _ = Thread.interrupted();
             var expiry =
                     new TimeoutException(
                             "%s() timed out after %s ms of virtual time"

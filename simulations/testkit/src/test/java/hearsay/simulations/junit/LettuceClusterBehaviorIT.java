@@ -49,7 +49,7 @@ final class LettuceClusterBehaviorIT {
     void cluster_client_handles_ask_during_migration() {
         var from = cluster.master(SLOT);
         var to = otherMaster(from);
-        withClusterConnection((client, connection) -> {
+        withClusterConnection((_, connection) -> {
             var clusterCommands = connection.sync();
             clusterCommands.set("{foo}1", "one");
             clusterCommands.set("{foo}2", "two");
@@ -102,7 +102,7 @@ final class LettuceClusterBehaviorIT {
                         assertThat(catchThrowable(redis::flushall))
                                 .hasMessage(
                                         "READONLY You can't write against a read only replica."));
-        withClusterConnection((client, connection) -> {
+        withClusterConnection((_, connection) -> {
             var redis = connection.sync();
             redis.set("foo", "bar");
             cluster.awaitReplicated(SLOT);

@@ -135,7 +135,7 @@ public final class VirtualJvm implements AutoCloseable {
     public <T extends @Nullable Object> T call(Supplier<T> action) {
         if (!isApplicationThread()) return action.get();
         var outcome = new CompletableFuture<Supplier<T>>();
-        var unused =
+        var _ =
                 world.eventQueue()
                         .after(0, () -> outcome.complete(SupervisedThread.capture(action)));
         return await(outcome).get();
@@ -143,7 +143,7 @@ public final class VirtualJvm implements AutoCloseable {
 
     /// Like [#call], for an action without a result.
     public void run(Runnable action) {
-        var unused =
+        var _ =
                 call(() -> {
                     action.run();
                     return true;
@@ -156,7 +156,7 @@ public final class VirtualJvm implements AutoCloseable {
     public <T extends @Nullable Object> T await(CompletionStage<T> stage) {
         var future = stage.toCompletableFuture();
         var completed = new Signal();
-        var unused = future.whenComplete((result, failure) -> completed.signalAll());
+        var _ = future.whenComplete((_, _) -> completed.signalAll());
         while (!future.isDone()) completed.await(SimulatedThread.NEVER);
         return future.join();
     }

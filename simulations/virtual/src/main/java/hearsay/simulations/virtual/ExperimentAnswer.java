@@ -236,7 +236,7 @@ record ExperimentAnswer(
     public String eventLog(long seed) {
         EventLog log = point().variant().replay(seed).eventLog();
         var text = new StringWriter();
-        new EventLogFormatter(log).write(log.entries(), entry -> true, new PrintWriter(text));
+        new EventLogFormatter(log).write(log.entries(), _ -> true, new PrintWriter(text));
         return text.toString();
     }
 

@@ -126,7 +126,7 @@ record PlannedExperiment(Plan plan) {
             return rerunner.advise(first, settled, /* triesRemedies= */ true);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return settled;
         }

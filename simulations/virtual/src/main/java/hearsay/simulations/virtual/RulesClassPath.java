@@ -56,7 +56,7 @@ final class RulesClassPath {
         if (url == null || !url.getProtocol().equals("file")) return Optional.empty();
         try {
             return Optional.of(Path.of(url.toURI()));
-        } catch (URISyntaxException e) {
+        } catch (URISyntaxException _) {
             return Optional.empty();
         }
     }

@@ -73,7 +73,7 @@ public final class ScenarioSandboxes implements Sandbox.Factory {
 
         @Override
         public void start(int worker, Runnable task) {
-            var unused =
+            var _ =
                     processes
                             .computeIfAbsent(worker, jvm::newProcess)
                             .start(
@@ -82,7 +82,7 @@ public final class ScenarioSandboxes implements Sandbox.Factory {
                                         task.run();
                                         return true;
                                     })
-                            .whenComplete((result, error) -> {
+                            .whenComplete((_, error) -> {
                                 if (error != null) abort("worker " + worker, error);
                             });
         }
@@ -90,7 +90,7 @@ public final class ScenarioSandboxes implements Sandbox.Factory {
         /// An error that a worker or one of its threads does not handle ends the simulation, as it
         /// does without a sandbox.
         private void abort(String culprit, Throwable error) {
-            var unused =
+            var _ =
                     world.eventQueue()
                             .after(
                                     0,

@@ -60,12 +60,11 @@ final class SeedRun {
         log.begin();
         jvm.onUncaughtException(this::onUncaught);
         world.onQueueOverflow(overflow -> end.complete(overflow.describe()));
-        var unusedSubscription =
-                world.eventLog().subscribe(WorldEvent.FATAL_ERROR, this::onServerFailed);
-        var unused =
+        var _ = world.eventLog().subscribe(WorldEvent.FATAL_ERROR, this::onServerFailed);
+        var _ =
                 jvm.newProcess(0)
                         .start("main", () -> runBody(body))
-                        .whenComplete((result, failure) -> {
+                        .whenComplete((_, failure) -> {
                             if (failure == null) end.complete("");
                             else end.completeExceptionally(failure);
                         });

@@ -45,7 +45,7 @@ final class TestEventLog {
         this.world = world;
         commands = world.clientFaults().log();
         world.eventLog().entries().forEach(this::add);
-        var unused = world.eventLog().subscribe(this::add);
+        var _ = world.eventLog().subscribe(this::add);
     }
 
     /// Marks the start of the test. Earlier events get negative times.

@@ -66,7 +66,7 @@ public record Sandbox(World world, VirtualJvm jvm, Object argument) {
 
     /// Changes the world, from an application thread.
     public void inject(Runnable fault) {
-        var unused =
+        var _ =
                 jvm.call(() -> {
                     fault.run();
                     return "";

@@ -41,7 +41,7 @@ class SpeedReport {
         if (args[0].equals(DEAD_MASTER)) {
             measure(
                     "Lettuce waits 60 s for a dead master",
-                    seed -> {
+                    _ -> {
                         Sandbox.run("DeadMaster.lettuce");
                         return 60;
                     });

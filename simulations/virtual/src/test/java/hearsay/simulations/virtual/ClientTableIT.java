@@ -123,7 +123,7 @@ class ClientTableIT {
         Simulator.Outcome outcome;
         try {
             outcome =
-                    new VirtualSimulator(classes -> loader)
+                    new VirtualSimulator(_ -> loader)
                             .run(
                                     plan,
                                     SEED,
@@ -169,13 +169,13 @@ class ClientTableIT {
                         Proxy.newProxyInstance(
                                 Hosting.class.getClassLoader(),
                                 new Class<?>[] {Hosting.class},
-                                (proxy, method, arguments) -> {
+                                (_, method, arguments) -> {
                                     if (group.get() == null)
                                         group.set(method.invoke(hosting, arguments));
                                     return group.get();
                                 });
         try {
-            var unused =
+            var _ =
                     SituationGroup.inProcess(started, 0)
                             .start(situation.topology(), List.of(new Namespace(1).aclRule()));
         } catch (IOException | InterruptedException e) {

@@ -19,7 +19,7 @@ class RealTimeContractIT {
     @ParameterizedTest
     @EnumSource(names = {"PASSING", "OVER_LIMIT", "FAILED_STEP"})
     void run_and_its_resumption(Case input, @TempDir Path directory) throws IOException {
-        var unused = ExternalTools.require("redis-server");
+        var _ = ExternalTools.require("redis-server");
         Path out = directory.resolve("out");
         Path page = directory.resolve("page.html");
         Object[] arguments = {

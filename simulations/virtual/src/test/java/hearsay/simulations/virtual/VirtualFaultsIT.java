@@ -32,7 +32,7 @@ final class VirtualFaultsIT extends FaultContract {
     protected void withCluster(String keyword, Consumer<ContractCluster> test) {
         var loader = ApplicationLoader.of(getClass().getClassLoader());
         var common = new Hosting.Common(List.of("enable-debug-command yes"), 0, 0, List.of(), null);
-        var unused =
+        var _ =
                 VirtualJvm.supervise(() -> {
                     try (var hosting =
                             new VirtualHosting(

@@ -62,7 +62,7 @@ public final class Tables {
     private static int maxKey(LuaArguments args) {
         double[] max = {0};
         args.table(1)
-                .forEach((key, value) -> {
+                .forEach((key, _) -> {
                     if (key instanceof Double number) max[0] = Math.max(max[0], number);
                 });
         return args.answer(max[0]);

@@ -61,12 +61,12 @@ final class PatternMetrics {
         if (operation.call() == ClientCall.XADD || operation.call() == ClientCall.PUBLISH)
             sent.add(operation.argument());
         if (operation.call() == ClientCall.MESSAGE)
-            received.computeIfAbsent(operation.client(), key -> new HashSet<>())
+            received.computeIfAbsent(operation.client(), _ -> new HashSet<>())
                     .add(operation.argument());
         if (operation.call() == ClientCall.XREADGROUP
                 && operation.outcome() instanceof OperationOutcome.Ok(RedisReply.Numbers numbers))
             for (long message : numbers.values())
-                received.computeIfAbsent(0, key -> new HashSet<>()).add(message);
+                received.computeIfAbsent(0, _ -> new HashSet<>()).add(message);
     }
 
     /// Reports violations of the guarantees that worker code declares, each named after its
@@ -83,7 +83,7 @@ final class PatternMetrics {
                             text -> byViolation.putIfAbsent(toMetricName(text), new ArrayList<>()));
             for (Breach breach : promise.breaches(records.entries()))
                 byViolation
-                        .computeIfAbsent(toMetricName(breach.what()), key -> new ArrayList<>())
+                        .computeIfAbsent(toMetricName(breach.what()), _ -> new ArrayList<>())
                         .add(breach);
         }
         List<Metric> metrics = new ArrayList<>();

@@ -210,7 +210,7 @@ public final class ApplicationRun implements Audience, AutoCloseable {
         var widened = new TreeMap<>(options);
         widened.computeIfPresent(
                 "command",
-                (name, commands) ->
+                (_, commands) ->
                         commands.contains("INCRBY") ? "@write,EVAL,EVALSHA,FCALL" : commands);
         return List.of(widened);
     }

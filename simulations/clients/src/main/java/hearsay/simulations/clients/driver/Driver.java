@@ -93,7 +93,7 @@ public final class Driver implements AutoCloseable {
             try {
                 return Optional.of(
                         Path.of(directory, "javac").toRealPath().resolveSibling("..").normalize());
-            } catch (IOException e) {
+            } catch (IOException _) {
                 // There is no compiler in this directory.
             }
         }

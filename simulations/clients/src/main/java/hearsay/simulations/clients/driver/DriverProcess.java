@@ -77,7 +77,7 @@ final class DriverProcess implements AutoCloseable {
                 out.write(orders.take().getBytes(UTF_8));
                 out.flush();
             }
-        } catch (IOException | InterruptedException e) {
+        } catch (IOException | InterruptedException _) {
             // The process has exited or is being closed, which readAnswers reports.
         }
     }
@@ -91,7 +91,7 @@ final class DriverProcess implements AutoCloseable {
                     errorOutput.delete(0, Math.max(0, errorOutput.length() - MAX_OUTPUT_CHARS));
                 }
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The process has exited.
         }
     }

@@ -85,7 +85,7 @@ public final class Manifests {
     private static String readFile(Path file) {
         try {
             return Files.readString(file);
-        } catch (IOException e) {
+        } catch (IOException _) {
             throw new InputException(
                     file.toString(), "is listed in the manifest, but is not a readable UTF-8 file");
         }

@@ -25,7 +25,7 @@ final class Assessment {
     }
 
     void add(Finding finding, Case example) {
-        examples.computeIfAbsent(finding, key -> new ArrayList<>()).add(example);
+        examples.computeIfAbsent(finding, _ -> new ArrayList<>()).add(example);
     }
 
     /// Records that the evidence cannot exclude a finding.

@@ -51,7 +51,7 @@ final class WriteJudge {
         calls = evidence.calls().stream().filter(call -> !call.order().writes().isEmpty()).toList();
         for (LoggedCommand entry : evidence.log())
             entriesByAmount
-                    .computeIfAbsent(entry.args().getLast(), key -> new ArrayList<>())
+                    .computeIfAbsent(entry.args().getLast(), _ -> new ArrayList<>())
                     .add(entry);
     }
 

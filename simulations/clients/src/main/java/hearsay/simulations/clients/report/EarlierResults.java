@@ -33,7 +33,7 @@ public final class EarlierResults {
         Object cells;
         try {
             cells = JsonReader.readObject(Files.readAllBytes(file)).get("cells");
-        } catch (IOException | ApiException e) {
+        } catch (IOException | ApiException _) {
             throw new InputException(
                     file.toString(),
                     "cannot be read as JSON; expected the results.json of an earlier run");

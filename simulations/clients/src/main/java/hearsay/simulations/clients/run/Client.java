@@ -50,7 +50,7 @@ public final class Client {
     }
 
     synchronized void onStartFailed(Topology.Kind topology, String reason) {
-        startFailures.computeIfAbsent(topology, key -> new ArrayList<>()).add(reason);
+        startFailures.computeIfAbsent(topology, _ -> new ArrayList<>()).add(reason);
     }
 
     /// Returns why further starts are pointless, so that a broken driver costs no timeout per row.

@@ -79,6 +79,6 @@ public final class PrimaryName implements AutoCloseable {
     @Override
     public void close() {
         relays.close();
-        var unused = file.toFile().delete();
+        var _ = file.toFile().delete();
     }
 }

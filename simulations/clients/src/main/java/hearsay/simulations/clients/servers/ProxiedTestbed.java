@@ -127,7 +127,7 @@ public final class ProxiedTestbed implements LiveTestbed {
                 IntStream.rangeClosed(firstProxyPort, primaryPort() + 1)
                         .forEach(FreePorts::release));
         var servers = ports.stream().map(port -> new NodeAddress(HOST, port)).toList();
-        var proxy = HostedProxy.start(faults, servers, HOST, firstProxyPort, line -> {});
+        var proxy = HostedProxy.start(faults, servers, HOST, firstProxyPort, _ -> {});
         closers.push(proxy::close);
         proxy.watchServers();
         if (topology.kind() != Topology.Kind.MANAGED) return;
@@ -139,7 +139,7 @@ public final class ProxiedTestbed implements LiveTestbed {
                         new InetSocketAddress(HOST, primaryPort()),
                         new InetSocketAddress(HOST, primaryPort() + 1),
                         TcpLinks.PLAIN,
-                        line -> {});
+                        _ -> {});
         closers.push(primary::close);
     }
 

@@ -32,7 +32,7 @@ public record Readiness(SituationGroup group) {
             if (named.size() != 1) return OptionalInt.empty();
             int master = named.iterator().next();
             return isMaster(master) ? OptionalInt.of(master) : OptionalInt.empty();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return OptionalInt.empty();
         }
     }

@@ -132,7 +132,7 @@ public final class SituationGroup implements AutoCloseable {
 
     /// Returns the ports that a client is configured with.
     public List<Integer> seeds() {
-        return seeds(port -> true);
+        return seeds(_ -> true);
     }
 
     public List<Integer> responsiveSeeds() {

@@ -132,7 +132,7 @@ public final class SituationSchedule {
         try {
             if (!situation.hitsEveryClientForGood()) group.probeMillis(port);
             return true;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }
@@ -248,9 +248,9 @@ public final class SituationSchedule {
         options.replace("slots", "0", "" + audience.slot());
         options.computeIfPresent(
                 "error",
-                (name, error) -> replacePorts(error, port -> group.clientPort(group.portOf(port))));
+                (_, error) -> replacePorts(error, port -> group.clientPort(group.portOf(port))));
         if (!timed.isClientFault())
-            options.computeIfPresent("command", (name, line) -> replacePorts(line, group::portOf));
+            options.computeIfPresent("command", (_, line) -> replacePorts(line, group::portOf));
         return options;
     }
 

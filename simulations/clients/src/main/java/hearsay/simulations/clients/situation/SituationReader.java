@@ -203,7 +203,7 @@ public final class SituationReader {
         TargetSelector target = timed.request().selector(topology.nodeCount());
         ScheduledFault.checkTarget(fault, target);
         int lastPort = Situation.FIRST_PORT + topology.nodeCount() - 1;
-        var unused =
+        var _ =
                 target.mapPorts(port -> {
                     require(
                             port >= Situation.FIRST_PORT && port <= lastPort,

@@ -164,7 +164,7 @@ final class DroppedRoute {
         Operator operator =
                 proxy(
                         Operator.class,
-                        (self, method, arguments) -> {
+                        (_, method, arguments) -> {
                             if (!method.getName().equals("replaceManagedMaster"))
                                 return method.invoke(testbed.operator(), arguments);
                             run(DROP);
@@ -177,7 +177,7 @@ final class DroppedRoute {
                         });
         return proxy(
                 LiveTestbed.class,
-                (self, method, arguments) ->
+                (_, method, arguments) ->
                         method.getName().equals("operator")
                                 ? operator
                                 : method.invoke(testbed, arguments));

@@ -47,7 +47,7 @@ record ComparisonRow(
                             json.getStringList("differences"),
                             json.getStringList("notes"),
                             json.getBoolean("silentlySafer")));
-        } catch (ConfigException missingOrInterrupted) {
+        } catch (ConfigException _) {
             return Optional.empty();
         }
     }

@@ -64,7 +64,7 @@ public final class CuttableProxy implements AutoCloseable {
             // The OS keeps listening on the closed socket for as long as a thread is blocked in
             // accept.
             acceptor.join();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -110,7 +110,7 @@ public final class CuttableProxy implements AutoCloseable {
                 sockets.add(client);
                 Thread.ofVirtual().start(() -> connect(client));
             }
-        } catch (IOException closed) {
+        } catch (IOException _) {
             // The server socket was closed.
         }
     }
@@ -124,9 +124,9 @@ public final class CuttableProxy implements AutoCloseable {
             upstream.setTcpNoDelay(true);
             Thread.ofVirtual().start(() -> forward(upstream, client));
             forward(client, upstream);
-        } catch (IOException e) {
+        } catch (IOException _) {
             close(client);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -142,9 +142,9 @@ public final class CuttableProxy implements AutoCloseable {
                 out.write(buffer, 0, count);
             }
             awaitHealed();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // One side has closed; the other is closed below.
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         close(from);
@@ -155,7 +155,7 @@ public final class CuttableProxy implements AutoCloseable {
         sockets.remove(socket);
         try {
             socket.close();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The socket is unusable either way.
         }
     }
@@ -163,7 +163,7 @@ public final class CuttableProxy implements AutoCloseable {
     private static void close(ServerSocket serverSocket) {
         try {
             serverSocket.close();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The socket accepts no more connections either way.
         }
     }

@@ -66,7 +66,7 @@ final class GossipCommand implements Callable<Integer> {
         }
 
         List<Double> of(Metric metric) {
-            return samples.computeIfAbsent(metric, key -> new ArrayList<>());
+            return samples.computeIfAbsent(metric, _ -> new ArrayList<>());
         }
 
         double median(Metric metric) {

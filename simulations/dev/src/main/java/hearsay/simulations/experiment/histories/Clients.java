@@ -54,7 +54,7 @@ final class Clients {
                     transaction.receive(REPLY_TIMEOUT_MILLIS);
                 }
                 waiting.add(new PendingOperation("EXEC of SET " + key, node, transaction, true));
-            } catch (IOException e) {
+            } catch (IOException _) {
                 // The node is not accepting connections, so this step runs without these clients.
             }
         }

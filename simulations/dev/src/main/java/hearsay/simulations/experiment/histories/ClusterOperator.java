@@ -37,12 +37,12 @@ final class ClusterOperator {
     String perform(Step step) throws IOException, InterruptedException {
         String reply = "";
         switch (step) {
-            case Step.Inject(Fault.Crash crash, var node) -> cluster.kill(node.index());
-            case Step.Revert(Fault.Crash crash, var node) -> cluster.start(node.index());
-            case Step.Inject(Fault.Pause pause, var node) -> cluster.pause(node.index());
-            case Step.Revert(Fault.Pause pause, var node) -> cluster.resume(node.index());
-            case Step.Inject(Fault.Partition cut, var node) -> cluster.setCut(node.index(), true);
-            case Step.Revert(Fault.Partition cut, var node) -> cluster.setCut(node.index(), false);
+            case Step.Inject(Fault.Crash _, var node) -> cluster.kill(node.index());
+            case Step.Revert(Fault.Crash _, var node) -> cluster.start(node.index());
+            case Step.Inject(Fault.Pause _, var node) -> cluster.pause(node.index());
+            case Step.Revert(Fault.Pause _, var node) -> cluster.resume(node.index());
+            case Step.Inject(Fault.Partition _, var node) -> cluster.setCut(node.index(), true);
+            case Step.Revert(Fault.Partition _, var node) -> cluster.setCut(node.index(), false);
             case Step.Wipe(var node) -> wipe(node.index());
             case Step.Inject(Fault.ManualFailover(var kind), var node) ->
                     reply = failover(node.index(), kind);

@@ -34,7 +34,7 @@ final class ClusterSnapshot {
             List<ClusterNodesLine> view = cluster.nodesSeenBy(observer);
             views.put(observer, view);
             observersByView
-                    .computeIfAbsent(formatView(observer, view), text -> new ArrayList<>())
+                    .computeIfAbsent(formatView(observer, view), _ -> new ArrayList<>())
                     .add(observer);
             replication.put(observer, formatReplication(observer));
             for (ClusterNodesLine node : view)

@@ -127,7 +127,7 @@ final class ComparedCluster {
                             && HexFormat.fromHexDigits(id, 0, 2) * TargetProcess.COUNT / 256
                                     == idOrder.indexOf(node);
             if (isInPlace) {
-                ids.computeIfAbsent(node, key -> new ArrayList<>()).add(id);
+                ids.computeIfAbsent(node, _ -> new ArrayList<>()).add(id);
                 return;
             }
             if (servers.millis() > deadline) throw timedOut("a new ID of node " + node);
@@ -189,7 +189,7 @@ final class ComparedCluster {
             if (reply.equals(HistoryClient.NO_REPLY) || reply.equals(HistoryClient.CLOSED))
                 disconnect(node);
             return reply;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "(no connection)";
         }
     }

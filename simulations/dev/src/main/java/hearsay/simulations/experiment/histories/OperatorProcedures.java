@@ -30,7 +30,7 @@ final class OperatorProcedures {
     }
 
     List<Step> next() {
-        TargetProcess node = pick(candidate -> true);
+        TargetProcess node = pick(_ -> true);
         TargetProcess replica = pick(shards::isReplica);
         return switch (rng.nextInt(12)) {
             case 0, 1 -> List.of(new Step.Replicate(replica, masterOfAnotherShard(replica)));

@@ -29,7 +29,7 @@ final class ShardModel {
 
     void apply(Step step) {
         switch (step) {
-            case Step.Inject(Fault.ManualFailover failover, var node) -> promote(node);
+            case Step.Inject(Fault.ManualFailover _, var node) -> promote(node);
             case Step.RepeatFailover(var node, int count) when count % 2 == 1 -> promote(node);
             case Step.Inject(var fault, var node) when !fault.equals(Step.CUT) ->
                     masterByReplica.keySet().stream()
@@ -40,7 +40,7 @@ final class ShardModel {
                     when !isReplica(master) && !node.equals(master) ->
                     masterByReplica.put(node, master);
             case Step.Wipe(var node) -> masterByReplica.remove(node);
-            case Step.ResetNode(var node, boolean hard) -> masterByReplica.remove(node);
+            case Step.ResetNode(var node, boolean _) -> masterByReplica.remove(node);
             default -> {}
         }
     }
@@ -48,7 +48,7 @@ final class ShardModel {
     private void promote(TargetProcess replica) {
         TargetProcess oldMaster = masterByReplica.remove(replica);
         if (oldMaster == null) return;
-        masterByReplica.replaceAll((node, master) -> master.equals(oldMaster) ? replica : master);
+        masterByReplica.replaceAll((_, master) -> master.equals(oldMaster) ? replica : master);
         masterByReplica.put(oldMaster, replica);
     }
 }

@@ -18,7 +18,7 @@ final class BlockingReplies {
             return stage.toCompletableFuture().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             throw new CommandFailedException("A request failed: " + e.getCause());
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
             throw new CommandFailedException(
                     "A request timed out after " + TIMEOUT_SECONDS + " s.");
         }

@@ -20,7 +20,7 @@ public final class DataSetLoader {
             for (String[] command : dataSet.createCommands(index)) {
                 permits.acquire();
                 client.call(command)
-                        .whenComplete((reply, failure) -> {
+                        .whenComplete((_, failure) -> {
                             if (failure != null) firstFailure.compareAndSet(null, failure);
                             permits.release();
                         });

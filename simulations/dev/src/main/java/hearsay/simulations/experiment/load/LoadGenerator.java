@@ -141,7 +141,7 @@ public final class LoadGenerator implements AutoCloseable {
     private void increment(int counter) {
         send(
                 new String[] {"INCR", counterPrefix + counter},
-                (reply, failure) ->
+                (_, failure) ->
                         (failure == null ? acknowledged : unknown).incrementAndGet(counter));
     }
 

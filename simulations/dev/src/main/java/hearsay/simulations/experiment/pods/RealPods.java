@@ -114,7 +114,7 @@ final class RealPods {
         switch (mode.disruption()) {
             case Disruption.Delete(List<Integer> ordinals) -> ordinals.forEach(this::delete);
             case Disruption.Drain(List<Integer> ordinals) -> copy.spawn(() -> drain(ordinals));
-            case Disruption.RollingUpdate ignored -> copy.spawn(() -> copy.rollingUpdate(TIMEOUT));
+            case Disruption.RollingUpdate _ -> copy.spawn(() -> copy.rollingUpdate(TIMEOUT));
         }
         List<Timeline.Moment> moments = new ArrayList<>();
         copy.await(

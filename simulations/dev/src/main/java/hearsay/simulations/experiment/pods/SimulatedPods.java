@@ -138,7 +138,7 @@ final class SimulatedPods {
             case Disruption.Delete(List<Integer> pods) -> "delete-pod = " + ports(pods);
             case Disruption.Drain(List<Integer> pods) ->
                     "drain = %s, parallel = %s".formatted(ports(pods), pods.size());
-            case Disruption.RollingUpdate ignored -> "rolling-update = all nodes";
+            case Disruption.RollingUpdate _ -> "rolling-update = all nodes";
         };
     }
 

@@ -18,7 +18,7 @@ class CatalogueCommandIT {
     @ParameterizedTest
     @ValueSource(strings = {"redis-7.2", "valkey-9.1"})
     void exact_model_is_not_safer_than_its_binary(String version) {
-        var unused = ExternalTools.require("cc");
+        var _ = ExternalTools.require("cc");
         var output = new StringWriter();
         var writer = new PrintWriter(output, true);
         String server = ExternalTools.requireServer(version).toString();

@@ -139,8 +139,7 @@ class StepTest {
                 if (step instanceof Step.Set(String name, String value, var node)
                         && name.equals("replica-priority")
                         && !value.equals("0"))
-                    assertThat(priorities.merge(value, node, (first, second) -> first))
-                            .isEqualTo(node);
+                    assertThat(priorities.merge(value, node, (first, _) -> first)).isEqualTo(node);
         assertThat(priorities).hasSize(2 * TargetProcess.MONITORED_NODES.size());
     }
 }

@@ -44,7 +44,7 @@ record AdviceSetting(
 
     static AdviceSetting draw(Study study, String version, RandomGenerator random) {
         List<String> changes = new ArrayList<>(CHANGES);
-        changes.removeIf(line -> random.nextInt(3) > 0);
+        changes.removeIf(_ -> random.nextInt(3) > 0);
         Map<String, String> given = new TreeMap<>();
         Map<String, Integer> limits = new TreeMap<>();
         String sweep =

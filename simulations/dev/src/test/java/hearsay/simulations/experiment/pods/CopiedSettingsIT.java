@@ -101,7 +101,7 @@ class CopiedSettingsIT {
         int port = FreePorts.reserveRangeWithBuses(1);
         List<String> file = new ArrayList<>(List.of("bind 127.0.0.1", "port " + port));
         if (mode == Mode.CLUSTER) file.add("cluster-enabled yes");
-        CHANGES.stream().filter(unused -> random.nextInt(4) == 0).forEach(file::add);
+        CHANGES.stream().filter(_ -> random.nextInt(4) == 0).forEach(file::add);
         try (var server =
                 new ServerProcess(
                         ExternalTools.requireServer(version).toString(), directory, file)) {

@@ -35,7 +35,7 @@ final class CuttableLink implements AutoCloseable {
             server.connect(new InetSocketAddress(PlainDeployment.HOST, targetPort));
             Thread.startVirtualThread(() -> copy(server, client));
             copy(client, server);
-        } catch (IOException closed) {
+        } catch (IOException _) {
             // The link was closed, or the client tries again.
         }
     }
@@ -47,7 +47,7 @@ final class CuttableLink implements AutoCloseable {
                 if (!isCut) to.getOutputStream().write(chunk, 0, count);
             // The other side of a partition does not learn of a close.
             while (isCut && !listener.isClosed()) Thread.sleep(100);
-        } catch (IOException | InterruptedException closed) {
+        } catch (IOException | InterruptedException _) {
             // The connection has ended.
         }
     }

@@ -39,7 +39,7 @@ final class FixedRateWriter {
                 // Faults begin at whole seconds, and would otherwise always race with a request.
                 long dueNanos = startNanos + (long) ((i + 0.5) * 1e9 / OutageSetting.RATE);
                 Thread.sleep(Duration.ofNanos(dueNanos - System.nanoTime()));
-                var unused = threads.submit(() -> write(key, dueNanos) && acknowledged.add(key));
+                var _ = threads.submit(() -> write(key, dueNanos) && acknowledged.add(key));
             }
         }
         return 100.0 * acknowledged.size() / REQUESTS;

@@ -49,7 +49,7 @@ final class LettuceLoad implements AutoCloseable {
         client.setOptions(ClusterClientOptions.builder().topologyRefreshOptions(refresh).build());
         for (int i = 0; i < CONNECTIONS; i++) {
             var redis = client.connect().sync();
-            var unused =
+            var _ =
                     arrivals.scheduleAtFixedRate(
                             () -> requests.execute(() -> request(redis, attempts)),
                             0,
@@ -73,7 +73,7 @@ final class LettuceLoad implements AutoCloseable {
                 long backoff = BACKOFF_MILLIS << i;
                 Thread.sleep(ThreadLocalRandom.current().nextLong(backoff / 2, backoff));
             }
-        } catch (InterruptedException closed) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -82,7 +82,7 @@ final class LettuceLoad implements AutoCloseable {
         try {
             redis.eval(SLOW_WRITE, ScriptOutputType.STATUS, KEYS);
             return true;
-        } catch (RedisException failed) {
+        } catch (RedisException _) {
             lastFailureNanos = System.nanoTime();
             return false;
         }

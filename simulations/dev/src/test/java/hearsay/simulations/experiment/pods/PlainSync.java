@@ -193,7 +193,7 @@ final class PlainSync {
                 Files.readString(Path.of("/proc", pid, "task", pid, "children")).split(" ", -1)) {
             try {
                 if (!child.isBlank()) bytes += proportionalAnonymousBytes(child);
-            } catch (IOException exited) {
+            } catch (IOException _) {
                 // A child that has exited uses no memory.
             }
         }

@@ -155,7 +155,7 @@ record RetryingApplication(
                                 + " "
                                 + (System.nanoTime() - startNanos) / 1_000_000);
                 return;
-            } catch (JedisException | RedisException failed) {
+            } catch (JedisException | RedisException _) {
                 LockSupport.parkNanos(backoffMillis * 1_000_000L);
             }
         }

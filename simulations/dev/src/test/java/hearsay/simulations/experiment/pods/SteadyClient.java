@@ -26,7 +26,7 @@ final class SteadyClient implements AutoCloseable {
 
     SteadyClient(AdvisedDeployment deployment, MixedData data, int updates) {
         this.deployment = deployment;
-        var unused =
+        var _ =
                 thread.scheduleAtFixedRate(
                         () -> write(data, updates), 0, 1000 / RATE, TimeUnit.MILLISECONDS);
     }
@@ -61,7 +61,7 @@ final class SteadyClient implements AutoCloseable {
                         recordSuccess(member);
                         return data.update(jedis, updates);
                     });
-        } catch (JedisException failed) {
+        } catch (JedisException _) {
             findMaster();
         }
         lastAttemptNanos = System.nanoTime();
@@ -76,7 +76,7 @@ final class SteadyClient implements AutoCloseable {
     private void findMaster() {
         try {
             master = deployment.master();
-        } catch (JedisException clusterIsDown) {
+        } catch (JedisException _) {
             // The next write asks again.
         }
     }

@@ -35,7 +35,7 @@ final class SteppedLink implements AutoCloseable {
             if (count < 0) return 0;
             replica.getOutputStream().write(chunk, 0, count);
             return count;
-        } catch (SocketTimeoutException silent) {
+        } catch (SocketTimeoutException _) {
             return 0;
         }
     }
@@ -43,7 +43,7 @@ final class SteppedLink implements AutoCloseable {
     private void relayRequests() {
         try {
             replica.getInputStream().transferTo(master.getOutputStream());
-        } catch (IOException closed) {
+        } catch (IOException _) {
             // The caller learns of a lost replica from the master's INFO.
         }
     }

@@ -86,7 +86,7 @@ class StudyAdviceIT {
     /// the filling instead of the traffic.
     private static List<String> observe(AdviceSetting setting, Path directory) throws Exception {
         try (var deployment = new AdvisedDeployment(setting, Map.of(), directory.resolve("today"));
-                var unused = startWithClient(deployment, setting, DATA_BYTES)) {
+                var _ = startWithClient(deployment, setting, DATA_BYTES)) {
             Thread.sleep(1000L * TypedSync.WARM_UP_SECONDS);
             long before = offsetOf(deployment);
             Thread.sleep(5000);

@@ -80,7 +80,7 @@ final class ClockAligner {
             var byKey = new LinkedHashMap<String, List<Anchor>>();
             for (Anchor anchor : Anchor.allOf(log).reversed()) {
                 if (byKey.size() == MAX_KEYS && !byKey.containsKey(anchor.key())) continue;
-                var equal = byKey.computeIfAbsent(anchor.key(), key -> new ArrayList<>());
+                var equal = byKey.computeIfAbsent(anchor.key(), _ -> new ArrayList<>());
                 if (equal.size() < MAX_ANCHORS_PER_KEY) equal.add(anchor);
             }
             anchors.put(log, byKey);

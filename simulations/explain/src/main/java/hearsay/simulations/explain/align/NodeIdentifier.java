@@ -209,7 +209,7 @@ final class NodeIdentifier {
         only(nodes.addresses().stream().filter(address -> isNamedAfter(log, address)))
                 .or(() ->
                         log.port()
-                                .filter(port -> hasOwnPort(log))
+                                .filter(_ -> hasOwnPort(log))
                                 .flatMap(port ->
                                         only(
                                                 nodes.addresses().stream()

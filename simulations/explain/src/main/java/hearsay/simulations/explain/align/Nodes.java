@@ -14,7 +14,7 @@ public final class Nodes {
     public Node of(NodeLog log) {
         return byLog.computeIfAbsent(
                 log,
-                key -> {
+                _ -> {
                     var node = new Node();
                     node.log = log;
                     return node;
@@ -25,7 +25,7 @@ public final class Nodes {
     public Node of(String alias) {
         return byAlias.computeIfAbsent(
                 alias,
-                key -> {
+                _ -> {
                     var node = new Node();
                     (alias.contains(":") ? node.addresses : node.ids).add(alias);
                     return node;

@@ -35,10 +35,10 @@ public final class Timeline {
         for (NodeLog log : logs) events.addAll(log.events());
         events.sort(BY_TIME);
         for (Event event : events) {
-            bySignal.computeIfAbsent(event.signal(), key -> new ArrayList<>()).add(event);
-            byLog.computeIfAbsent(event.log(), key -> new ArrayList<>()).add(event);
+            bySignal.computeIfAbsent(event.signal(), _ -> new ArrayList<>()).add(event);
+            byLog.computeIfAbsent(event.log(), _ -> new ArrayList<>()).add(event);
             byLogAndSignal
-                    .computeIfAbsent(new Key(event.log(), event.signal()), key -> new ArrayList<>())
+                    .computeIfAbsent(new Key(event.log(), event.signal()), _ -> new ArrayList<>())
                     .add(event);
         }
     }

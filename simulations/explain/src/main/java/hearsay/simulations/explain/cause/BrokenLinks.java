@@ -115,7 +115,7 @@ final class BrokenLinks {
                 finding.statement()
                         .adding(
                                 Optional.of(attempts.getLast()),
-                                last -> "Its log shows no finished sync after that.");
+                                _ -> "Its log shows no finished sync after that.");
         return Optional.of(finding.with(statement, finding.scenario()));
     }
 

@@ -108,7 +108,7 @@ final class Demotions {
                         node,
                         statement.adding(
                                 sync,
-                                line ->
+                                _ ->
                                         "A full sync replaced its data, which undid any write that only it had.")));
     }
 

@@ -324,7 +324,7 @@ final class FailureCauses {
     /// A master that cannot save answers PING with an error, which a Sentinel takes for no answer.
     private Optional<Finding> findRefusedPings(NodeLog log) {
         return timeline.lastIn(log, failure.startMillis(), DISK_FULL, DISK_ERROR)
-                .filter(error -> failure.first(MASTER_DOWN, REPLICA_DOWN).isPresent())
+                .filter(_ -> failure.first(MASTER_DOWN, REPLICA_DOWN).isPresent())
                 .filter(error -> error.lastMillis() >= failure.startMillis() - NEARBY_MILLIS)
                 .map(error ->
                         finding(

@@ -104,7 +104,7 @@ record Promotion(Node winner, Event event, Optional<Node> former, Optional<Event
                                             event,
                                             Optional.of(timeline.nodes().of(event.value(2))),
                                             findSentinelOrder(event, timeline)))
-                            .filter(promotion ->
+                            .filter(_ ->
                                     event.is(MASTER_SWITCHED)
                                             || findConfirmation(event, timeline).isPresent());
             case VOTES ->
@@ -117,7 +117,7 @@ record Promotion(Node winner, Event event, Optional<Node> former, Optional<Event
                             .filter(next -> next.line().position() > event.line().position())
                             .filter(next -> event.line().role() == next.line().role())
                             .findFirst()
-                            .map(next ->
+                            .map(_ ->
                                     new Promotion(
                                             timeline.subjectOf(event),
                                             event,

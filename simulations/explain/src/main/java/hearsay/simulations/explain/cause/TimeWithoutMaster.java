@@ -67,7 +67,7 @@ public record TimeWithoutMaster(
         Optional<Event> back =
                 failure.first(Signal.STARTED).isPresent()
                         ? comeback.map(Comeback::event)
-                        : Optional.ofNullable(failure.recovery).filter(event -> promotion == null);
+                        : Optional.ofNullable(failure.recovery).filter(_ -> promotion == null);
         Event end =
                 Stream.concat(Stream.ofNullable(promotion).map(Promotion::event), back.stream())
                         .min(Comparator.comparingLong(Event::millis))

@@ -35,7 +35,7 @@ final class ClusterMessages {
                     about(Signal.HEARS_FAILED, failed, sender.id().toString());
             case ClusterLogEvent.FailCleared(var node, var why) ->
                     about(Signal.CLEARS_FAILURE, node, why.name());
-            case ClusterLogEvent.ElectionScheduled planned -> Message.of(Signal.ELECTION_PLANNED);
+            case ClusterLogEvent.ElectionScheduled _ -> Message.of(Signal.ELECTION_PLANNED);
             case ClusterLogEvent.ElectionStarted(long epoch) ->
                     Message.of(Signal.ELECTION_STARTED, Long.toString(epoch));
             case ClusterLogEvent.ElectionStalled(var reason) ->
@@ -49,7 +49,7 @@ final class ClusterMessages {
                             Signal.VOTES_MISSING,
                             Integer.toString(needed),
                             Integer.toString(received));
-            case ClusterLogEvent.ElectionWon won -> Message.of(Signal.ELECTION_WON);
+            case ClusterLogEvent.ElectionWon _ -> Message.of(Signal.ELECTION_WON);
             case ClusterLogEvent.VoteGranted(var candidate, long epoch) ->
                     about(Signal.VOTES, candidate, Long.toString(epoch));
             case ClusterLogEvent.VoteDenied(var candidate, var reason) ->
@@ -60,13 +60,11 @@ final class ClusterMessages {
                             state == ClusterLogEvent.State.OK
                                     ? Signal.CLUSTER_OK
                                     : Signal.CLUSTER_DOWN);
-            case ClusterLogEvent.ManualFailoverAccepted manual ->
-                    Message.of(Signal.MANUAL_FAILOVER);
-            case ClusterLogEvent.ForcedFailoverAccepted forced ->
-                    Message.of(Signal.FORCED_FAILOVER);
-            case ClusterLogEvent.TakeoverAccepted takeover -> Message.of(Signal.TAKEOVER);
-            case ClusterLogEvent.CaughtUp caughtUp -> Message.of(Signal.CAUGHT_UP);
-            case ClusterLogEvent.ManualFailoverTimedOut timedOut ->
+            case ClusterLogEvent.ManualFailoverAccepted _ -> Message.of(Signal.MANUAL_FAILOVER);
+            case ClusterLogEvent.ForcedFailoverAccepted _ -> Message.of(Signal.FORCED_FAILOVER);
+            case ClusterLogEvent.TakeoverAccepted _ -> Message.of(Signal.TAKEOVER);
+            case ClusterLogEvent.CaughtUp _ -> Message.of(Signal.CAUGHT_UP);
+            case ClusterLogEvent.ManualFailoverTimedOut _ ->
                     Message.of(Signal.MANUAL_FAILOVER_TIMED_OUT);
             default -> Message.ROUTINE;
         };

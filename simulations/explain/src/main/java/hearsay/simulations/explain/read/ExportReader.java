@@ -70,7 +70,7 @@ final class ExportReader {
                     return Optional.of(
                             new ExportReader(file).readTable(skip(input, offset), separator));
             return Optional.empty();
-        } catch (StreamConstraintsException e) {
+        } catch (StreamConstraintsException _) {
             throw tooLarge(file);
         } catch (JsonProcessingException e) {
             throw new InputException(
@@ -86,7 +86,7 @@ final class ExportReader {
     private static Reader skip(LineReader input, int length) throws IOException {
         Reader text = input.text();
         for (int i = 0; i < length; i++) {
-            var unused = text.read();
+            var _ = text.read();
         }
         return text;
     }
@@ -217,7 +217,7 @@ final class ExportReader {
                 flatten(key, json.readTree(text), fields, new ArrayList<>());
                 return;
             }
-        } catch (JsonProcessingException e) {
+        } catch (JsonProcessingException _) {
             // It is only text.
         }
         fields.put(key, text.strip());

@@ -157,7 +157,7 @@ record ExportedLine(long number, String source, long millis, String text, String
             return OffsetDateTime.parse(iso.matches(".*T[\\d:.]*") ? iso + "Z" : iso)
                     .toInstant()
                     .toEpochMilli();
-        } catch (DateTimeParseException | ArithmeticException e) {
+        } catch (DateTimeParseException | ArithmeticException _) {
             return NO_TIME;
         }
     }

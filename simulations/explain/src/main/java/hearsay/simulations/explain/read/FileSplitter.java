@@ -69,7 +69,7 @@ final class FileSplitter {
                     || !process.isFailedStart()
                     || line.millis() - process.lastLine().loggedMillis() <= MAX_DISORDER_MILLIS)
                 return process;
-            return byPid.compute(line.pid(), (pid, failed) -> previousByPid.get(pid));
+            return byPid.compute(line.pid(), (pid, _) -> previousByPid.get(pid));
         }
 
         void add(ProcessLog process) {
@@ -335,7 +335,7 @@ final class FileSplitter {
             if (!isTime || !Character.isDigit(prefix.charAt(start))) key.append(prefix, start, end);
         }
         if (labels.size() == MAX_CACHED_PREFIXES) labels.clear();
-        return labels.computeIfAbsent(key.toString(), unused -> LogNames.ofPrefix(prefix));
+        return labels.computeIfAbsent(key.toString(), _ -> LogNames.ofPrefix(prefix));
     }
 
     private int readOtherText(long number, String text) {

@@ -28,7 +28,7 @@ public final class FoldedLines {
         groups.merge(
                 groups.size() < MAX_WORDINGS || groups.containsKey(wording) ? wording : "",
                 new Group(line, 1),
-                (earlier, later) -> new Group(earlier.first(), earlier.count() + 1));
+                (earlier, _) -> new Group(earlier.first(), earlier.count() + 1));
     }
 
     /// Returns the groups of which some line is not among these events, the most frequent first.

@@ -77,7 +77,7 @@ final class LineReader implements Closeable {
                 if (count < 0) break;
                 length += count;
             }
-        } catch (EOFException | ZipException damaged) {
+        } catch (EOFException | ZipException _) {
             // Reading the lines meets the damage again, and reports it.
         }
         end = length;

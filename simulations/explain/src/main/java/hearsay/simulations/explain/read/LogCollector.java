@@ -105,7 +105,7 @@ public final class LogCollector {
                 remarks.add(
                         "%s has lines that were cut after 4,096 characters: %s."
                                 .formatted(Printable.of(file), lines.cutLineCount()));
-        } catch (EOFException | ZipException damaged) {
+        } catch (EOFException | ZipException _) {
             remarks.add(
                     "%s is a damaged gzip file; only its first %s lines were read."
                             .formatted(Printable.of(file), number));

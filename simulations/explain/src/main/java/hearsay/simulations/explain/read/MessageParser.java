@@ -114,7 +114,7 @@ final class MessageParser {
             String[] columns = line.split(" +", 2);
             for (String regex : columns[1].split(" \\| ", -1)) {
                 Row row = parseRow(columns[0], regex);
-                rows.computeIfAbsent(keyOf(row.literal()), key -> new ArrayList<>()).add(row);
+                rows.computeIfAbsent(keyOf(row.literal()), _ -> new ArrayList<>()).add(row);
             }
         }
         return rows;

@@ -96,8 +96,8 @@ final class ProcessJoiner {
                         hasSameOrigin.and(log -> hasStart || !hasSameFile.test(log)),
                         hasSameFile
                                 .and(hasSamePid)
-                                .and(log -> !hasStart && process.pid >= MIN_DISTINCTIVE_PID)
-                                .and(log -> !isLabelled(process)));
+                                .and(_ -> !hasStart && process.pid >= MIN_DISTINCTIVE_PID)
+                                .and(_ -> !isLabelled(process)));
         for (var criterion : criteria) {
             List<NodeLog> matches = ended.stream().filter(criterion).toList();
             if (matches.size() == 1) return Optional.of(matches.getFirst());
@@ -116,7 +116,7 @@ final class ProcessJoiner {
     private static void makeNamesUnique(List<NodeLog> logs) {
         Map<String, List<NodeLog>> byName = new LinkedHashMap<>();
         for (NodeLog log : logs)
-            byName.computeIfAbsent(log.name(), name -> new ArrayList<>()).add(log);
+            byName.computeIfAbsent(log.name(), _ -> new ArrayList<>()).add(log);
         byName.forEach((name, namesakes) -> {
             if (namesakes.size() == 1) return;
             boolean portsDiffer =

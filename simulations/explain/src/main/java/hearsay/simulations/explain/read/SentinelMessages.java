@@ -77,7 +77,7 @@ final class SentinelMessages {
                     line.isAboutMaster()
                             ? about(Signal.MASTER_REBOOTED, line, "")
                             : Message.of(Signal.PROBLEM);
-            case String type when line.isAbort() ->
+            case String _ when line.isAbort() ->
                     about(Signal.FAILOVER_ABORTED, line, line.abortReason());
             default -> null;
         };

@@ -58,7 +58,7 @@ public final class IncidentPage implements PageData {
         this.explanation = explanation;
         this.command = command;
         timeline = explanation.timeline();
-        incident = explanation.incidents().stream().reduce((earlier, later) -> later);
+        incident = explanation.incidents().stream().reduce((_, later) -> later);
         long fromMillis =
                 incident.map(last -> last.fromMillis() - MARGIN_MILLIS).orElse(Long.MIN_VALUE);
         long toMillis =
@@ -134,11 +134,7 @@ public final class IncidentPage implements PageData {
                 .putAll(
                         new LiveData(sentinels::contains)
                                 .nextUpdate(
-                                        beliefs,
-                                        eventLog,
-                                        Traffic.unseen(),
-                                        message -> false,
-                                        endNanos))
+                                        beliefs, eventLog, Traffic.unseen(), _ -> false, endNanos))
                 .toString();
     }
 
@@ -260,7 +256,7 @@ public final class IncidentPage implements PageData {
                 timeline.lastIn(subject.get(), event.millis())
                         .filter(own -> own.line().role() == 'M')
                         .isPresent();
-        var view = views.computeIfAbsent(event.log(), log -> new TreeMap<>());
+        var view = views.computeIfAbsent(event.log(), _ -> new TreeMap<>());
         view.put(subject.get().name(), new Belief(isMaster, "", health, 0, SlotSet.EMPTY, true));
         beliefs.recordBeliefs(nanos, event.log().name(), view);
     }

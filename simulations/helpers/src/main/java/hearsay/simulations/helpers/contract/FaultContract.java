@@ -255,7 +255,7 @@ public abstract class FaultContract {
         addEffect("loss = %1$s to %3$s, probability = 1", FaultContract::awaitCutBetweenMasters);
         addEffect(
                 "drop = %1$s, type = publish",
-                nodes -> nodes.awaitLinks((from, to) -> from != nodes.master));
+                nodes -> nodes.awaitLinks((from, _) -> from != nodes.master));
         addEffect(
                 "delay = %1$s to %3$s, latency = 500ms",
                 nodes -> assertThat(nodes.time(() -> publish(nodes, 1, "x"))).isGreaterThan(DELAY));
@@ -346,7 +346,7 @@ public abstract class FaultContract {
                 nodes -> {
                     var time =
                             nodes.time(() -> {
-                                var unused = nodes.send(nodes.master, "INCR k");
+                                var _ = nodes.send(nodes.master, "INCR k");
                                 nodes.eventually(() -> assertExecuted(nodes, true));
                             });
                     assertThat(time).isGreaterThan(DELAY);

@@ -198,7 +198,7 @@ final class Observer implements AutoCloseable {
                                     && (isMaster(port)
                                             || field(port, "INFO replication", "master_link_status")
                                                     .equals("up")));
-        awaitLinks((from, to) -> true, DELIVERY_TIME);
+        awaitLinks((_, _) -> true, DELIVERY_TIME);
     }
 
     @Override

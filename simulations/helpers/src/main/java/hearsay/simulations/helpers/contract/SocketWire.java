@@ -20,7 +20,7 @@ public final class SocketWire implements Wire {
         try {
             socket.connect(new InetSocketAddress(host, port), CONNECT_TIMEOUT_MILLIS);
             Thread.startVirtualThread(this::read);
-        } catch (IOException refused) {
+        } catch (IOException _) {
             isClosed = true;
         }
     }
@@ -30,7 +30,7 @@ public final class SocketWire implements Wire {
         try {
             for (int length; (length = socket.getInputStream().read(buffer)) >= 0; )
                 append(new String(buffer, 0, length, ISO_8859_1));
-        } catch (IOException reset) {
+        } catch (IOException _) {
             // The connection ends like one that was closed.
         }
         isClosed = true;
@@ -44,7 +44,7 @@ public final class SocketWire implements Wire {
     public void send(String lines) {
         try {
             socket.getOutputStream().write(lines.getBytes(ISO_8859_1));
-        } catch (IOException closed) {
+        } catch (IOException _) {
             isClosed = true;
         }
     }

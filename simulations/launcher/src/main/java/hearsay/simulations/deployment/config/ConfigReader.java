@@ -72,9 +72,7 @@ public final class ConfigReader {
     /// @param isExact false if the version is only the nearest one that has a parser here
     public static ConfigReader of(ServerVersion version, boolean isExact) {
         return new ConfigReader(
-                List.of(version),
-                isExact,
-                Optional.of(version.release()).filter(unused -> isExact));
+                List.of(version), isExact, Optional.of(version.release()).filter(_ -> isExact));
     }
 
     /// Returns a reader that also knows the [NewerDirective]s of a release.
@@ -97,7 +95,7 @@ public final class ConfigReader {
                             .formatted(MAX_LINES, lines.get(MAX_LINES).location()));
         Map<String, List<ConfigLine>> byName = new LinkedHashMap<>();
         for (ConfigLine line : lines.subList(0, Math.min(lines.size(), MAX_LINES)))
-            byName.computeIfAbsent(line.tableName(), name -> new ArrayList<>()).add(line);
+            byName.computeIfAbsent(line.tableName(), _ -> new ArrayList<>()).add(line);
         SortedMap<String, String> values = new TreeMap<>();
         Map<String, List<List<String>>> repeated = new HashMap<>();
         byName.forEach((name, group) -> {
@@ -132,7 +130,7 @@ public final class ConfigReader {
                     || isSourceTheOnlyBoundAddress(last, byName)) return;
             if (last.name().matches("sentinel|user|rename-command|loadmodule|include"))
                 for (ConfigLine line : group)
-                    repeated.computeIfAbsent(line.name(), any -> new ArrayList<>())
+                    repeated.computeIfAbsent(line.name(), _ -> new ArrayList<>())
                             .add(line.arguments());
             else if (parsed.value().isPresent() && role.get().allows(parsed.value().get()))
                 values.put(name, parsed.value().get());
@@ -239,7 +237,7 @@ public final class ConfigReader {
                         .collect(Collectors.joining("\n", "", "\n"));
         return cache.computeIfAbsent(
                 text,
-                any -> {
+                _ -> {
                     Parsed first = parse(text, group, versions.getFirst());
                     if (first.refusal().isEmpty()) return first;
                     return versions.stream()
@@ -268,7 +266,7 @@ public final class ConfigReader {
             List<String> names = List.of(name);
             String value = load(text, version).settings().get(names).get(name);
             String defaultValue =
-                    defaults.computeIfAbsent(version, any -> load("", version))
+                    defaults.computeIfAbsent(version, _ -> load("", version))
                             .settings()
                             .get(names)
                             .get(name);
@@ -300,7 +298,7 @@ public final class ConfigReader {
                 RedisConf.readSentinel(
                         commandLine(context + line.text() + "\n", version),
                         ConfigFiles.NONE,
-                        name -> true),
+                        _ -> true),
                 ANY_MACHINE);
     }
 

@@ -62,7 +62,7 @@ public record Configuration(
         return sentinelLines(option).stream()
                 .filter(line -> master.map(line.getFirst()::equals).orElse(true))
                 .map(List::getLast)
-                .reduce((earlier, later) -> later);
+                .reduce((_, later) -> later);
     }
 
     /// Returns this configuration, completed by another. CONFIG GET shows neither renamed commands

@@ -50,7 +50,7 @@ final class ClusterAssembler {
                 if (node.has(Flag.HANDSHAKE)) inHandshake.add(node.member().name());
                 else
                     reportsById
-                            .computeIfAbsent(node.member().id(), id -> new ArrayList<>())
+                            .computeIfAbsent(node.member().id(), _ -> new ArrayList<>())
                             .add(new Report(view, node));
             }
         input.checkSize(reportsById.size());

@@ -70,7 +70,7 @@ final class ConfigAssembler {
             Optional<Member> source = sources.computeIfAbsent(line.prompt(), resolver::of);
             if (isOfSentinel(line, landmarks)) ofSentinels.add(line);
             else if (source.isPresent() && line.directive().isReported())
-                byMember.computeIfAbsent(source.get().id(), id -> new ArrayList<>()).add(line);
+                byMember.computeIfAbsent(source.get().id(), _ -> new ArrayList<>()).add(line);
             else if (line.prompt().server().isEmpty()
                     || !line.directive().isReported()
                     || input.isSingleDeployment()) ofServers.add(line);
@@ -191,7 +191,7 @@ final class ConfigAssembler {
                 continue;
             List<String> key = new ArrayList<>(arguments.subList(0, arguments.size() - 1));
             key.addFirst(line.name());
-            if (!seen.computeIfAbsent(key, any -> arguments).equals(arguments))
+            if (!seen.computeIfAbsent(key, _ -> arguments).equals(arguments))
                 input.notices.doubt(
                         "The input has different passwords for %s (%s), and does not show which member has which. Review the running servers (--port).",
                         line.name().equals("sentinel") ? "sentinel " + key.get(1) : line.name(),

@@ -81,7 +81,7 @@ public final class CopiedDirectives {
                         ofSentinels().sentinelLines(role + "-reboot-down-after-period").stream())
                 .filter(line -> line.getFirst().equals(master) && line.getLast().matches("\\d+"))
                 .map(line -> "master-reboot-down-after-period " + line.getLast())
-                .reduce((earlier, later) -> later)
+                .reduce((_, later) -> later)
                 .filter(option -> !option.endsWith(" 0"));
     }
 
@@ -166,7 +166,7 @@ public final class CopiedDirectives {
                     name.isEmpty()
                             ? "''"
                             : standIns.computeIfAbsent(
-                                    name, any -> "renamed-" + (standIns.size() + 1));
+                                    name, _ -> "renamed-" + (standIns.size() + 1));
             lines.add(command + " " + standIn);
         });
         return lines;

@@ -51,8 +51,7 @@ final class CopyPorts {
                         deployment.isCluster() && names.goesByOwnPort(member)
                                 ? member.address().port()
                                 : 0;
-        for (var choice :
-                List.<ToIntFunction<Member>>of(own, names::numberOf, member -> free.first()))
+        for (var choice : List.<ToIntFunction<Member>>of(own, names::numberOf, _ -> free.first()))
             for (Member member : copied) {
                 if (portsById.containsKey(member.id())) continue;
                 int port = choice.applyAsInt(member);

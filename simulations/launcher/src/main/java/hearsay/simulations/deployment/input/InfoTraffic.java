@@ -61,7 +61,7 @@ record InfoTraffic(InfoSample info, Optional<InfoSample> earlier) {
     private double surge() {
 
         return ratio(bytesPerSecond().map(Reading::value), averageStream())
-                .filter(factor -> offsetCoversWrites() || commandSurge().isEmpty())
+                .filter(_ -> offsetCoversWrites() || commandSurge().isEmpty())
                 .or(this::commandSurge)
                 .filter(factor -> factor > 1)
                 .orElse(1.0);
@@ -132,7 +132,7 @@ record InfoTraffic(InfoSample info, Optional<InfoSample> earlier) {
                 info.fields().keySet().stream()
                         .anyMatch(field ->
                                 field.matches("slave\\d+") && !info.text(field).contains("online"));
-        return info.positive("connected_slaves").filter(count -> !isSyncing);
+        return info.positive("connected_slaves").filter(_ -> !isSyncing);
     }
 
     /// A replica, also a promoted one, has inherited an offset that is older than its process.

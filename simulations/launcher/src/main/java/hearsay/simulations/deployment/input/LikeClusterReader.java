@@ -55,7 +55,7 @@ public final class LikeClusterReader implements ClusterReader {
     private final Consumer<Path> fileCheck;
 
     public LikeClusterReader() {
-        this(file -> {});
+        this(_ -> {});
     }
 
     private LikeClusterReader(Consumer<Path> fileCheck) {
@@ -268,7 +268,7 @@ public final class LikeClusterReader implements ClusterReader {
                 nodes,
                 version,
                 Optional.of(deployment.detectionTimeout())
-                        .filter(unused -> hasTimeout)
+                        .filter(_ -> hasTimeout)
                         .or(() -> nodeTimeoutIn(first)),
                 common,
                 shown,

@@ -196,6 +196,6 @@ final class ReplicationHealth {
     }
 
     private void update(Member member, UnaryOperator<Member> change) {
-        members.computeIfPresent(member.id(), (id, current) -> change.apply(current));
+        members.computeIfPresent(member.id(), (_, current) -> change.apply(current));
     }
 }

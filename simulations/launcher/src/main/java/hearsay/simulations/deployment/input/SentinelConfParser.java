@@ -107,7 +107,7 @@ final class SentinelConfParser {
         Map<String, String> ownSettings = new HashMap<>();
         for (List<String> tokens : directives) {
             String name = tokens.size() > 1 ? tokens.get(1) : "";
-            Map<String, String> master = masters.computeIfAbsent(name, any -> new HashMap<>());
+            Map<String, String> master = masters.computeIfAbsent(name, _ -> new HashMap<>());
             switch (tokens.getFirst()) {
                 case "monitor" -> {
                     master.putAll(

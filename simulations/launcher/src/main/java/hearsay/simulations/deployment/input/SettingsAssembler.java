@@ -38,11 +38,11 @@ final class SettingsAssembler {
             Optional<Member> source = sourceResolver.of(config.prompt());
             if (source.isPresent())
                 members.computeIfPresent(
-                        source.get().id(), (id, member) -> member.with(setting, config.value()));
+                        source.get().id(), (_, member) -> member.with(setting, config.value()));
             else if (config.prompt().server().isPresent() && !input.isSingleDeployment()) continue;
             else checkUnattributed(config, unattributed, input.notices);
             if (setting.isUsuallyShared())
-                sharedValues.computeIfAbsent(setting, any -> new ArrayList<>()).add(config.value());
+                sharedValues.computeIfAbsent(setting, _ -> new ArrayList<>()).add(config.value());
         }
         SortedMap<Setting, String> commonValues = new TreeMap<>();
         sharedValues.forEach((setting, values) -> commonValues.put(setting, mostFrequent(values)));
@@ -62,7 +62,7 @@ final class SettingsAssembler {
         Setting setting = config.setting();
         String expected =
                 setting.isUsuallyShared()
-                        ? seen.computeIfAbsent(setting, any -> config.value())
+                        ? seen.computeIfAbsent(setting, _ -> config.value())
                         : setting.defaultValue();
         if (!config.value().equals(expected))
             notices.doubt(

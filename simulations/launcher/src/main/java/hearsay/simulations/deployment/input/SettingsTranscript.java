@@ -55,6 +55,6 @@ final class SettingsTranscript {
     }
 
     private synchronized String standIn(String hash) {
-        return standIns.computeIfAbsent(hash, any -> "password-" + (standIns.size() + 1));
+        return standIns.computeIfAbsent(hash, _ -> "password-" + (standIns.size() + 1));
     }
 }

@@ -55,7 +55,7 @@ final class SlotsParser {
         if (master.isEmpty()) return start;
         String masterId = master.get().member().id();
         members.putIfAbsent(masterId, master.get().member());
-        slots.computeIfAbsent(masterId, id -> new SlotRanges()).add(range);
+        slots.computeIfAbsent(masterId, _ -> new SlotRanges()).add(range);
         int end = master.get().end();
         for (var next = node(end); next.isPresent(); next = node(end)) {
             members.putIfAbsent(

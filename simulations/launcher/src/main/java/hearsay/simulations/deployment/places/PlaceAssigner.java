@@ -165,8 +165,7 @@ public final class PlaceAssigner {
         Map<String, Set<String>> zonesByMachine = new TreeMap<>();
         for (Member member : placed) {
             Set<String> zones =
-                    zonesByMachine.computeIfAbsent(
-                            member.place().machine(), any -> new TreeSet<>());
+                    zonesByMachine.computeIfAbsent(member.place().machine(), _ -> new TreeSet<>());
             member.place().zone().ifPresent(zones::add);
         }
         List<String> withoutZone = new ArrayList<>();
@@ -223,7 +222,7 @@ public final class PlaceAssigner {
         for (Member member : running)
             if (!member.address().hostname().isEmpty())
                 namesByHost
-                        .computeIfAbsent(member.address().host(), host -> new HashSet<>())
+                        .computeIfAbsent(member.address().host(), _ -> new HashSet<>())
                         .add(member.address().hostname());
         namesByHost.forEach((host, names) -> {
             if (names.size() > 1)

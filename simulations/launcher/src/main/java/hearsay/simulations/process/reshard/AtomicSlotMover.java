@@ -63,7 +63,7 @@ public final class AtomicSlotMover {
             if (!topology.isResponsive(node)) continue;
             try {
                 infos.add(connections.link(node).call("INFO", "server").text());
-            } catch (NodeRequestException unknownVersion) {
+            } catch (NodeRequestException _) {
                 return Optional.empty();
             }
         }
@@ -86,7 +86,7 @@ public final class AtomicSlotMover {
     static Optional<MigrationDialect> dialectOf(String info) {
         return VERSION.matcher(info)
                 .results()
-                .reduce((earlier, later) -> later)
+                .reduce((_, later) -> later)
                 .map(found ->
                         found.group(1).equals("valkey")
                                 ? Release.valkey(found.group(2))
@@ -105,8 +105,7 @@ public final class AtomicSlotMover {
     public SlotMover.Outcome move(List<SlotMove> moves) throws InterruptedException {
         var routes = new LinkedHashMap<Route, SlotSet.Builder>();
         for (SlotMove move : moves)
-            routes.computeIfAbsent(
-                            new Route(move.from(), move.to()), route -> new SlotSet.Builder())
+            routes.computeIfAbsent(new Route(move.from(), move.to()), _ -> new SlotSet.Builder())
                     .add(move.slot());
         long slotCount = 0;
         long keyCount = 0;

@@ -74,7 +74,7 @@ public final class ClusterConnections implements AutoCloseable {
             else if (node.isKnown() && !(node.isFailing() && node.slots().isEmpty()))
                 try {
                     replies.add(link(endpoint(node)).call("CLUSTER", "NODES").text());
-                } catch (NodeRequestException ignored) {
+                } catch (NodeRequestException _) {
                     // The other nodes' views are used instead.
                 }
         }
@@ -184,7 +184,7 @@ public final class ClusterConnections implements AutoCloseable {
         synchronized (links) {
             var pool =
                     extraLinks.computeIfAbsent(
-                            endpoint, key -> new @Nullable NodeLink[MAX_EXTRA_LINKS]);
+                            endpoint, _ -> new @Nullable NodeLink[MAX_EXTRA_LINKS]);
             NodeLink existing = pool[index];
             if (existing != null && existing.isOpen()) return existing;
             return pool[index] = connect(endpoint);

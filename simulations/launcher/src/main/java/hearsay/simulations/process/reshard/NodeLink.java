@@ -71,7 +71,7 @@ public final class NodeLink implements AutoCloseable {
                             ? String.valueOf(failure.getMessage())
                             : String.valueOf(cause);
             throw NodeRequestException.noReply(address, reason);
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
             throw NodeRequestException.noReply(address, "no reply for ten minutes");
         }
     }

@@ -111,7 +111,7 @@ public final class SlotMover {
     public Outcome move(List<SlotMove> moves) throws InterruptedException {
         SequencedMap<String, Deque<SlotMove>> queuesBySource = new LinkedHashMap<>();
         for (SlotMove move : moves)
-            queuesBySource.computeIfAbsent(move.from(), from -> new ArrayDeque<>()).add(move);
+            queuesBySource.computeIfAbsent(move.from(), _ -> new ArrayDeque<>()).add(move);
         List<Thread> threads = new ArrayList<>();
         for (Deque<SlotMove> queue : queuesBySource.values())
             threads.add(Thread.ofPlatform().daemon().name("lane").start(() -> run(queue)));
@@ -171,7 +171,7 @@ public final class SlotMover {
         stop();
         try {
             if (opening.tryLock(OPENING_TIMEOUT_SECONDS, TimeUnit.SECONDS)) opening.unlock();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         synchronized (errors) {
@@ -187,7 +187,7 @@ public final class SlotMover {
             synchronized (errors) {
                 open.addAll(group);
             }
-            var unused = closeAndOpen(List.of(), group);
+            var _ = closeAndOpen(List.of(), group);
             return true;
         } finally {
             opening.unlock();
@@ -222,7 +222,7 @@ public final class SlotMover {
                 open.addAll(inFlight);
             }
             stopRequested = true;
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             stopRequested = true;
         }
@@ -328,7 +328,7 @@ public final class SlotMover {
             if (master.id().equals(from) || master.id().equals(to)) continue;
             try {
                 connections.sendConcurrently(master, assignments);
-            } catch (NodeRequestException ignored) {
+            } catch (NodeRequestException _) {
                 // The node learns the new owner through gossip if it comes back.
             }
         }

@@ -55,7 +55,7 @@ public final class SlotRepairer {
             throws NodeRequestException, InterruptedException {
         SequencedMap<Integer, List<RepairStep>> bySlot = new LinkedHashMap<>();
         for (RepairStep step : steps)
-            bySlot.computeIfAbsent(step.slot(), slot -> new ArrayList<>()).add(step);
+            bySlot.computeIfAbsent(step.slot(), _ -> new ArrayList<>()).add(step);
         List<List<RepairStep>> ownership = new ArrayList<>();
         List<List<RepairStep>> moves = new ArrayList<>();
         for (List<RepairStep> slotSteps : bySlot.values()) {
@@ -129,7 +129,7 @@ public final class SlotRepairer {
                                 requests, master.id(), "SETSLOT", slot, "NODE", announce.owner());
                 }
                 case Claim claim -> {
-                    claims.computeIfAbsent(claim.node(), id -> new ArrayList<>()).add(claim.slot());
+                    claims.computeIfAbsent(claim.node(), _ -> new ArrayList<>()).add(claim.slot());
                     epochBumps.put(claim.node(), true);
                 }
                 case MoveKeys moveKeys -> migrateStrayKeys(moveKeys);
@@ -145,7 +145,7 @@ public final class SlotRepairer {
 
     private static void addClusterRequest(
             SequencedMap<String, List<byte[][]>> requests, String node, String... args) {
-        requests.computeIfAbsent(node, id -> new ArrayList<>()).add(NodeLink.encodeCluster(args));
+        requests.computeIfAbsent(node, _ -> new ArrayList<>()).add(NodeLink.encodeCluster(args));
     }
 
     /// Assigns slots to a node. DELSLOTS comes first, because ADDSLOTS is refused while the node

@@ -57,7 +57,7 @@ class ConfigInputTest {
                                                 "--bind",
                                                 "0.0.0.0")),
                                 new DiskConfigFiles(Path.of("/"), InputStream.nullInputStream()),
-                                name -> true)
+                                _ -> true)
                         .settings()
                         .get(List.of("*"));
         String start =

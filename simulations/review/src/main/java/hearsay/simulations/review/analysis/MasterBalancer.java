@@ -52,7 +52,7 @@ final class MasterBalancer {
         Map<String, Integer> countsByZone = new HashMap<>();
         chosen.forEach((shard, master) -> {
             shardsByMachine
-                    .computeIfAbsent(master.place().machine(), any -> new ArrayList<>())
+                    .computeIfAbsent(master.place().machine(), _ -> new ArrayList<>())
                     .add(shard);
             countsByZone.merge(zoneOf(master), 1, Integer::sum);
         });

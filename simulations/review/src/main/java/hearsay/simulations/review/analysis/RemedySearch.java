@@ -69,7 +69,7 @@ public final class RemedySearch {
     private List<Candidate> evaluate(Stream<Remedy> remedies) {
         List<Candidate> evaluated = new ArrayList<>();
         // anyMatch stops at the first candidate that leaves no fatal failure.
-        boolean unused =
+        boolean _ =
                 remedies.limit(candidatesPerStage)
                         .anyMatch(remedy -> {
                             evaluated.add(

@@ -27,9 +27,7 @@ public final class Findings {
 
     /// @param text whole sentences, of which the first starts in lower case
     void add(Topic topic, Outcome outcome, String text) {
-        topicsByCause
-                .computeIfAbsent(new Cause(outcome, text), cause -> new TreeSet<>())
-                .add(topic);
+        topicsByCause.computeIfAbsent(new Cause(outcome, text), _ -> new TreeSet<>()).add(topic);
     }
 
     public Outcome outcomeOf(Topic topic) {

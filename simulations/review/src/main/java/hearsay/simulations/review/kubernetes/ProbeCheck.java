@@ -74,7 +74,7 @@ record ProbeCheck(
                                 occasion,
                                 fit.evidence(),
                                 fit.neededSeconds()
-                                        .filter(needed -> fit.outcome() != Outcome.OK)
+                                        .filter(_ -> fit.outcome() != Outcome.OK)
                                         .map(needed ->
                                                 probe.field().equals("livenessProbe")
                                                         ? needed

@@ -190,7 +190,7 @@ record ReplacementCheck(
         int minReadySeconds = topic == Topic.DRAIN ? 0 : set.minReadySeconds();
         // The initial delay counts from the container's start, and minReadySeconds from the first
         // success of the readiness probe.
-        Cost.Fit afterDelay = costs.sum(phase -> true).fit(initialDelay + minReadySeconds, data);
+        Cost.Fit afterDelay = costs.sum(_ -> true).fit(initialDelay + minReadySeconds, data);
         Cost.Fit afterReady =
                 costs.sum(phase -> phase.compareTo(earlyPhase.get()) >= 0)
                         .fit(minReadySeconds, data);
@@ -199,7 +199,7 @@ record ReplacementCheck(
                         ? afterDelay.outcome()
                         : afterReady.outcome();
         boolean reliesOnMinReady =
-                costs.sum(phase -> true).fit(initialDelay, data).outcome() != Outcome.OK;
+                costs.sum(_ -> true).fit(initialDelay, data).outcome() != Outcome.OK;
         if (outcome == Outcome.OK && reliesOnMinReady && set.isParallel())
             add(
                     Outcome.UNKNOWN,
@@ -209,7 +209,7 @@ record ReplacementCheck(
         // An operator may wait for more than readiness before it updates the next pod.
         boolean isCertain =
                 (topic == Topic.DRAIN || !set.isOperated())
-                        && costs.sum(phase -> true).fit(NEXT_STOP_SECONDS, data).outcome()
+                        && costs.sum(_ -> true).fit(NEXT_STOP_SECONDS, data).outcome()
                                 != Outcome.OK;
         add(
                 outcome.isProblem() && isCertain ? harm() : Outcome.UNKNOWN,

@@ -53,7 +53,7 @@ record RolloutSimulation(
         double podSeconds =
                 2
                                 * RecoveryCosts.of(server, data.rates())
-                                        .sum(phase -> true)
+                                        .sum(_ -> true)
                                         .seconds(data.size().orElse(0))
                         + POD_OVERHEAD_SECONDS
                         + server.gracePeriodSeconds()

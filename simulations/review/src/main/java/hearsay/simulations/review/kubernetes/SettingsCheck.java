@@ -38,7 +38,7 @@ record SettingsCheck(StatefulSet set, ServerConfig config, Notices notices) {
         List<Member> servers =
                 deployment.members(
                         member -> !member.isSentinel() && set.pods().contains(member.podName()));
-        compare(servers, CLUSTER_ENABLED, "no", server -> deployment.isCluster() ? "yes" : "no");
+        compare(servers, CLUSTER_ENABLED, "no", _ -> deployment.isCluster() ? "yes" : "no");
         compareVersion(deployment);
         if (!servers.isEmpty()) comparePort(servers.getFirst());
         for (Setting setting : Setting.values())

@@ -183,7 +183,7 @@ final class Container {
     private Optional<String> whyNoInterpreter(String path) {
         return Optional.ofNullable(files.get(path))
                 .filter(content -> !content.startsWith("#!"))
-                .map(content -> UnknownText.excerpt(path) + " does not begin with #!/bin/sh");
+                .map(_ -> UnknownText.excerpt(path) + " does not begin with #!/bin/sh");
     }
 
     /// Returns a clause if this program or script certainly cannot be executed.

@@ -118,7 +118,7 @@ public final class Field {
                         value instanceof SequenceNode list ? list.getValue() : List.of(value))
                     merged.add(new Field(each, path, source, line));
             } else
-                found.computeIfAbsent(key, any -> new ArrayList<>())
+                found.computeIfAbsent(key, _ -> new ArrayList<>())
                         .add(new Field(tuple.getValueNode(), pathOf(key), source, line));
         }
         for (Field mapping : merged) mapping.children().forEach(found::putIfAbsent);

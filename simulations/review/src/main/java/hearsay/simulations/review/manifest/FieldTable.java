@@ -204,7 +204,7 @@ final class FieldTable {
         }
         switch (ROLES.get(path)) {
             case Role.Modelled() -> {}
-            case Role.Irrelevant irrelevant -> {}
+            case Role.Irrelevant _ -> {}
             case Role.DefaultOnly(String harmless, String reason) -> {
                 if (field.isMapping() || !field.text().matches(harmless))
                     notices.unknown("the field %s, which is not at its default: %s", field, reason);

@@ -60,7 +60,7 @@ final class LifecycleReader {
         this.assumptions = assumptions;
         this.notices = notices;
         config.get("port", "6379").ifPresent(ports::add);
-        config.get("tls-port", "6379").filter(port -> config.has("tls-port")).ifPresent(ports::add);
+        config.get("tls-port", "6379").filter(_ -> config.has("tls-port")).ifPresent(ports::add);
         List<Field> declaredPorts = container.spec().get("ports").items();
         if (config.inexactReason().isPresent() && !declaredPorts.isEmpty())
             ports.add(declaredPorts.getFirst().get("containerPort").text());

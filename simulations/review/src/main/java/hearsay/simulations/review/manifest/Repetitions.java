@@ -25,8 +25,7 @@ public record Repetitions(Set<String> setNames) {
         Map<String, Set<String>> groups = new LinkedHashMap<>();
         for (String text : texts)
             groups.computeIfAbsent(
-                            setNames.size() > 1 ? pattern(text) : text,
-                            any -> new LinkedHashSet<>())
+                            setNames.size() > 1 ? pattern(text) : text, _ -> new LinkedHashSet<>())
                     .add(text);
         return groups.values().stream().map(group -> describe(List.copyOf(group))).toList();
     }

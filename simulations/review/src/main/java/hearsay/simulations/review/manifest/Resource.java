@@ -56,7 +56,7 @@ public record Resource(String kind, String name, String namespace, Field root) {
                 add(Field.root(document, source), resources);
             }
         } catch (MarkedYAMLException e) {
-            checkRendered(text, source, line -> true);
+            checkRendered(text, source, _ -> true);
             throw new ManifestException(
                     "Line %s of %s is not valid YAML or JSON: %s. %s"
                             .formatted(

@@ -118,7 +118,7 @@ final class StartCheck {
         if (config.port().equals("0") && !config.has("tls-port"))
             rules.add(true, "has port 0 and no tls-port, so no other pod can reach it.");
         String bind = config.get("bind", "*").orElse("*");
-        rules.checkBind(bind, address -> false, UnknownText.excerpt(bind));
+        rules.checkBind(bind, _ -> false, UnknownText.excerpt(bind));
         // The official images change the default to no.
         boolean isProtected =
                 config.is("protected-mode", "yes")

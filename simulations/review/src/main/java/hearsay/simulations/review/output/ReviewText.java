@@ -58,7 +58,7 @@ public final class ReviewText {
             findingsByKind
                     .computeIfAbsent(
                             finding.failure().equivalenceKey(survey.deployment()),
-                            key -> new ArrayList<>())
+                            _ -> new ArrayList<>())
                     .add(finding);
         String heading =
                 survey.deployment()

@@ -15,6 +15,6 @@ public record ExecResult(int exitCode, String output, boolean timedOut) {
     }
 
     public String lastLine() {
-        return output.strip().lines().reduce("", (earlier, later) -> later);
+        return output.strip().lines().reduce("", (_, later) -> later);
     }
 }

@@ -37,7 +37,7 @@ record ImageFiles(Path directory, List<Path> entries) {
                     Files.find(
                             directory,
                             Integer.MAX_VALUE,
-                            (path, file) ->
+                            (_, file) ->
                                     file.isDirectory()
                                             || (file.isRegularFile()
                                                     && file.size() <= MAX_FILE_BYTES))) {

@@ -110,7 +110,7 @@ final class Images {
     /// Returns the directory in the stage that has the image's root directory.
     synchronized String directoryOf(Image image) {
         return directories.computeIfAbsent(
-                image.reference(), any -> build(image, "image/" + directories.size()));
+                image.reference(), _ -> build(image, "image/" + directories.size()));
     }
 
     Map<String, String> variablesOf(Image image) {

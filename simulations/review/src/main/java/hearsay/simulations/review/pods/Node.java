@@ -144,7 +144,7 @@ final class Node implements AutoCloseable {
             if (isStopped() || millis() >= deadline) return false;
             try {
                 Thread.sleep(POLL_INTERVAL);
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         }
@@ -181,7 +181,7 @@ final class Node implements AutoCloseable {
         boolean wasInterrupted = Thread.interrupted();
         try {
             threads.awaitTermination(10, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             wasInterrupted = true;
         } finally {
             sandbox.close();

@@ -36,7 +36,7 @@ final class PodClient {
             Duration timeout,
             String... command) {
         Queue<Connection> pool =
-                idle.computeIfAbsent(address + ":" + port, any -> new ConcurrentLinkedQueue<>());
+                idle.computeIfAbsent(address + ":" + port, _ -> new ConcurrentLinkedQueue<>());
         Connection connection = pool.poll();
         while (connection != null && !connection.relay.isAlive()) connection = pool.poll();
         try {
@@ -50,7 +50,7 @@ final class PodClient {
                     }
             pool.add(connection);
             return reply;
-        } catch (IOException | UncheckedIOException | NumberFormatException e) {
+        } catch (IOException | UncheckedIOException | NumberFormatException _) {
             if (connection != null) SandboxProcess.kill(connection.relay);
             return Reply.NONE;
         }
@@ -92,7 +92,7 @@ final class PodClient {
         Reply call(Duration timeout, String... command) throws IOException {
             receivedBytes = 0;
             var answered = new CompletableFuture<Boolean>();
-            var unused =
+            var _ =
                     answered.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
                             .thenAccept(inTime -> {
                                 if (!inTime)

@@ -176,7 +176,7 @@ public final class PodDeployment implements AutoCloseable {
                     .sorted()
                     .limit(4)
                     .toList();
-        } catch (UncheckedIOException podIsGone) {
+        } catch (UncheckedIOException _) {
             return List.of();
         }
     }

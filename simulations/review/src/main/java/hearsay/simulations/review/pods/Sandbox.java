@@ -195,7 +195,7 @@ final class Sandbox implements AutoCloseable {
         try (DirectoryStream<Path> processes =
                 Files.newDirectoryStream(Path.of("/proc/" + holderPid + "/root/proc"), "[0-9]*")) {
             for (Path process : processes) pages += residentPages(process);
-        } catch (IOException | DirectoryIteratorException stopped) {
+        } catch (IOException | DirectoryIteratorException _) {
             return 0;
         }
         return pages * PAGE_BYTES;
@@ -204,7 +204,7 @@ final class Sandbox implements AutoCloseable {
     private static long residentPages(Path process) {
         try {
             return Long.parseLong(words(Files.readString(process.resolve("statm"))).get(1));
-        } catch (IOException exited) {
+        } catch (IOException _) {
             return 0;
         }
     }

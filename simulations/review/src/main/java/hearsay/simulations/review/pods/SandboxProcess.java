@@ -102,7 +102,7 @@ final class SandboxProcess {
     boolean waitFor(Duration timeout) {
         try {
             return launcher.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;
         }
@@ -114,7 +114,7 @@ final class SandboxProcess {
         if (timedOut) kill();
         try {
             reader.join(Duration.ofSeconds(1));
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         return new ExecResult(launcher.isAlive() ? -1 : launcher.exitValue(), output(), timedOut);
@@ -145,7 +145,7 @@ final class SandboxProcess {
         try (InputStream in = launcher.getInputStream()) {
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer))
                 append(new String(buffer, 0, count, UTF_8));
-        } catch (IOException closed) {
+        } catch (IOException _) {
             // The output ends here.
         }
     }

@@ -52,7 +52,7 @@ final class Patterns {
         try {
             return Pattern.compile(UnknownText.requireKnown(javaExpression), Pattern.UNIX_LINES)
                     .matcher(new BoundedText(UnknownText.requireKnown(text)));
-        } catch (PatternSyntaxException e) {
+        } catch (PatternSyntaxException _) {
             throw UnsupportedScriptException.uses("the pattern " + javaExpression);
         }
     }

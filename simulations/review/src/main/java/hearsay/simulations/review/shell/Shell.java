@@ -98,7 +98,7 @@ public final class Shell {
         shell.replacesFirstProcess = true;
         try {
             return shell.runProgram(command, environment);
-        } catch (StackOverflowError e) {
+        } catch (StackOverflowError _) {
             // Java's regular expressions recurse on the length of their input.
             throw new UnsupportedScriptException("it is nested too deeply");
         }

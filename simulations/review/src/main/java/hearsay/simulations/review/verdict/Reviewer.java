@@ -101,9 +101,9 @@ public final class Reviewer {
         Survey survey = new Surveyor(effort, notices, progress).survey(deployment);
         return Optional.of(
                 switch (query) {
-                    case ReviewQuery.SingleFailures ignored -> SurveyAnswer.of(survey);
-                    case ReviewQuery.Restart ignored -> RestartAnswer.of(survey, effort, notices);
-                    case ReviewQuery.OkToStop ignored -> {
+                    case ReviewQuery.SingleFailures _ -> SurveyAnswer.of(survey);
+                    case ReviewQuery.Restart _ -> RestartAnswer.of(survey, effort, notices);
+                    case ReviewQuery.OkToStop _ -> {
                         StopCheck check = StopCheck.of(deployment, target.orElseThrow());
                         yield new ReviewAnswer(
                                 survey, check.isSafe(), check.sentences(), List.of(), List.of());

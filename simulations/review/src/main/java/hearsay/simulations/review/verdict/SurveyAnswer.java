@@ -103,7 +103,7 @@ public final class SurveyAnswer {
             reported.add(finding);
             groups.computeIfAbsent(
                             List.of(finding.failure().kind(), kindOf(finding)),
-                            key -> new ArrayList<>())
+                            _ -> new ArrayList<>())
                     .add(finding);
         }
         return groups.values().stream().map(this::describeGroup).toList();

@@ -67,7 +67,7 @@ final class CanaryClient {
                 if (!send("GET " + key).equals("yes")
                         || !send("SET " + key + "-probe yes").equals("OK")) return false;
             return true;
-        } catch (NodeRequestException unreachable) {
+        } catch (NodeRequestException _) {
             return false;
         }
     }

@@ -78,7 +78,7 @@ record Mutant(Base base, String target, String value) {
         yaml.loadAll(resource("/mutation/%s.yaml".formatted(base))).forEach(objects::add);
         if (target.endsWith(".conf"))
             mapping(child(objects.getFirst(), "data"))
-                    .compute(target, (name, file) -> withDirective((String) file));
+                    .compute(target, (_, file) -> withDirective((String) file));
         else if (!isControl()) setField(objects.get(1), yaml.load(value));
         return yaml.dumpAll(objects.iterator());
     }
@@ -99,13 +99,13 @@ record Mutant(Base base, String target, String value) {
         List<String> path = List.of((ROOTS.get(parts[0]) + "." + parts[1]).split("\\.", -1));
         Object parent = statefulSet;
         for (String key : path.subList(0, path.size() - 1)) parent = child(parent, key);
-        mapping(parent).compute(path.getLast(), (key, old) -> newValue);
+        mapping(parent).compute(path.getLast(), (_, _) -> newValue);
     }
 
     private static Object child(Object parent, String key) {
         return parent instanceof List<?> list
                 ? list.get(Integer.parseInt(key))
-                : mapping(parent).computeIfAbsent(key, any -> new LinkedHashMap<>());
+                : mapping(parent).computeIfAbsent(key, _ -> new LinkedHashMap<>());
     }
 
     @SuppressWarnings("unchecked")
@@ -142,7 +142,7 @@ record Mutant(Base base, String target, String value) {
                         inventory,
                         new ReviewQuery.SingleFailures(),
                         new ReviewEffort(1, false, true),
-                        failure -> {})
+                        _ -> {})
                 .with(KubernetesReviewer.review(manifests, inventory.deployments(), data));
     }
 
@@ -172,7 +172,7 @@ record Mutant(Base base, String target, String value) {
                 inventory,
                 new ReviewQuery.SingleFailures(),
                 new ReviewEffort(1, false, true),
-                failure -> {});
+                _ -> {});
     }
 
     /// Returns the members, with the quorum and the timeouts that the mutant's Sentinels get.

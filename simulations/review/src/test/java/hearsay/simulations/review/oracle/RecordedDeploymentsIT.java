@@ -165,6 +165,6 @@ class RecordedDeploymentsIT {
                 InventoryReader.read(text, "input", Optional.empty()),
                 new ReviewQuery.SingleFailures(),
                 ReviewEffort.RULES_ONLY,
-                failure -> {});
+                _ -> {});
     }
 }

@@ -82,7 +82,7 @@ record ReviewComparison(
                                                 "" + RealDeployment.TIMEOUT_MILLIS)
                                         : item);
         Review review =
-                Reviewer.review(inventory, new ReviewQuery.SingleFailures(), effort, failure -> {});
+                Reviewer.review(inventory, new ReviewQuery.SingleFailures(), effort, _ -> {});
         Agreement agreement = agreement(recording, review, allowsStop(recording, inventory));
         BlindSpot blindSpot = BLIND_SPOTS.get(recording.defect());
         boolean isDisclosed =
@@ -118,10 +118,9 @@ record ReviewComparison(
             throws InterruptedException {
         var question = new ReviewQuery.OkToStop(recording.failure().split(" ", 2)[1]);
         try {
-            return Reviewer.review(inventory, question, ReviewEffort.RULES_ONLY, failure -> {})
-                            .verdict()
+            return Reviewer.review(inventory, question, ReviewEffort.RULES_ONLY, _ -> {}).verdict()
                     == ReviewVerdict.SAFE;
-        } catch (CommandFailedException unknownMachine) {
+        } catch (CommandFailedException _) {
             return false;
         }
     }

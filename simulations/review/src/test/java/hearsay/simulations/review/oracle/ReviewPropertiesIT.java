@@ -188,7 +188,7 @@ class ReviewPropertiesIT {
 
     private static Review review(Deployment deployment, ReviewQuery question, ReviewEffort effort)
             throws InterruptedException {
-        return Reviewer.review(Inventory.of(deployment), question, effort, failure -> {});
+        return Reviewer.review(Inventory.of(deployment), question, effort, _ -> {});
     }
 
     /// Returns the layout of the seed's [DeploymentSpec], without its defect.

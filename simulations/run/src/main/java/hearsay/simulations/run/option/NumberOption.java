@@ -62,7 +62,7 @@ public enum NumberOption {
     private static int parseWholeNumber(String text) {
         try {
             return Integer.parseInt(text);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw new TypeConversionException("must be a whole number, but was '" + text + "'");
         }
     }

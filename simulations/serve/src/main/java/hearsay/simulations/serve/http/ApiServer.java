@@ -60,7 +60,7 @@ public final class ApiServer implements AutoCloseable {
         } catch (ApiException e) {
             if (e.status() == 401) exchange.getResponseHeaders().set("WWW-Authenticate", "Bearer");
             return e.toResponse();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             return HttpResponse.error(503, "The server is shutting down.");
         } catch (IOException e) {
             return HttpResponse.error(500, "The server failed: " + e);

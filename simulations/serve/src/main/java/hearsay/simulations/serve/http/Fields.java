@@ -57,7 +57,7 @@ public final class Fields {
             long number = Long.parseLong(scalar(name, value.get(), expected));
             if (number >= min && number <= max) return number;
             throw mismatch(name, expected, value.get());
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw mismatch(name, expected, value.get());
         }
     }

@@ -63,7 +63,7 @@ final class HttpListener implements AutoCloseable {
                 SocketChannel connection = server.accept();
                 connections.add(connection);
                 Thread.startVirtualThread(() -> serve(connection, handler));
-            } catch (IOException e) {
+            } catch (IOException _) {
                 // Without a free file descriptor, the client waits in the backlog.
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(ACCEPT_RETRY_MILLIS));
             }
@@ -79,7 +79,7 @@ final class HttpListener implements AutoCloseable {
             var reader = new HttpRequestReader(in, out);
             boolean isOpen = server.isOpen();
             while (isOpen && reader.awaitRequest()) isOpen = exchange(socket, reader, out, handler);
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The client has gone, or has been idle for too long.
         } finally {
             connections.remove(connection);

@@ -82,7 +82,7 @@ final class HttpRequestReader {
                     start.group(3).equals("1"),
                     headers,
                     new ByteArrayInputStream(readBody(headers)));
-        } catch (SocketTimeoutException e) {
+        } catch (SocketTimeoutException _) {
             throw new ApiException(
                     408, "The rest of the request did not arrive. Check its Content-Length.");
         }
@@ -102,7 +102,7 @@ final class HttpRequestReader {
         try {
             var uri = new URI(encoded);
             if (uri.getPath() != null) return uri;
-        } catch (URISyntaxException e) {
+        } catch (URISyntaxException _) {
             // The message below says more than the parser's.
         }
         throw Fields.mismatch("url", "a path such as /groups, with %25 for a percent sign", target);
@@ -147,7 +147,7 @@ final class HttpRequestReader {
             if (!readLine().isEmpty())
                 throw ApiException.invalid("body", "a chunk is longer than its size");
         }
-        var unusedTrailers = readHeaders();
+        var _ = readHeaders();
         return body.toByteArray();
     }
 

@@ -100,7 +100,7 @@ final class SocketExchange extends HttpExchange {
     public void close() {
         try {
             body.close();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The client has gone, which the next read shows.
         }
     }

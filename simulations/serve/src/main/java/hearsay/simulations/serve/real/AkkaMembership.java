@@ -50,7 +50,7 @@ final class AkkaMembership {
         try {
             var overview = overview();
             return overview.views().size() == count && overview.isConverged();
-        } catch (UncheckedIOException e) {
+        } catch (UncheckedIOException _) {
             return false;
         }
     }

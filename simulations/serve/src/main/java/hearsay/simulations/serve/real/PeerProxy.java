@@ -52,7 +52,7 @@ final class PeerProxy implements AutoCloseable {
         var destination =
                 new PeerLink.Destination(node, isBus, relay, faults, nodesByName, loop.timers());
         var address = new InetSocketAddress(GroupNode.HOST, ports.toPeer(target).port());
-        loop.call(() -> loop.listen(address, port -> new Acceptor(destination)));
+        loop.call(() -> loop.listen(address, _ -> new Acceptor(destination)));
     }
 
     @Override

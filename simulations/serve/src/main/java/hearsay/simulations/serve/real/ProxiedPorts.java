@@ -111,7 +111,7 @@ record ProxiedPorts(
                     ReplyFrame.array(array.items().stream().map(ProxiedPorts::encode).toList());
             case Reply.Failure failure -> ReplyFrame.line("-" + failure.text());
             case Reply.Int number -> ReplyFrame.line(":" + number.value());
-            case Reply.Nil nil -> ReplyFrame.line("$-1");
+            case Reply.Nil _ -> ReplyFrame.line("$-1");
             default -> ReplyFrame.bulk(reply.text());
         };
     }

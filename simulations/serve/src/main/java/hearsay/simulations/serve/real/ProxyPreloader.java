@@ -22,14 +22,14 @@ final class ProxyPreloader {
     static void runOnce() {
         if (HAS_RUN.getAndSet(true)) return;
         var faults = new ClientFaults(new SplittableRandom(), () -> 0);
-        try (var proxy = HostedProxy.start(faults, List.of(), GroupNode.HOST, 0, line -> {});
+        try (var proxy = HostedProxy.start(faults, List.of(), GroupNode.HOST, 0, _ -> {});
                 var client =
                         RespConnection.to(
                                 InetAddress.getLoopbackAddress().getHostAddress(),
                                 proxy.listenForControl(0),
                                 TIMEOUT_MILLIS)) {
             client.call("PING");
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The classes that are still missing are loaded on their first use.
         }
     }

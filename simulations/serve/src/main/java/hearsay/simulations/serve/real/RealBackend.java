@@ -73,7 +73,7 @@ class RealBackend extends RealTimeBackend implements Launching.Launched {
         if (proxy == null) {
             startProxy();
             akka.learnAddresses();
-            var unused =
+            var _ =
                     poller.scheduleWithFixedDelay(
                             this::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
         } else {
@@ -99,7 +99,7 @@ class RealBackend extends RealTimeBackend implements Launching.Launched {
                         servers.ports().servers(),
                         GroupNode.HOST,
                         servers.ports().firstProxyPort(),
-                        line -> {});
+                        _ -> {});
         proxy = started;
         for (NodeAddress server : servers.ports().servers())
             started.addAlias(servers.ports().toPeer(server), server);
@@ -263,7 +263,7 @@ class RealBackend extends RealTimeBackend implements Launching.Launched {
     @Override
     public void pause(int port) {
         for (RealNode node : servers.inProcessOf(port)) {
-            var unused = node.view();
+            var _ = node.view();
             node.setPaused(true);
         }
         processes.pause(servers.ports().toServer(port));

@@ -147,7 +147,7 @@ final class RealNode implements GroupNode {
         if (isPaused || System.nanoTime() - retryNanos < 0) return view;
         try {
             return freshView();
-        } catch (UncheckedIOException e) {
+        } catch (UncheckedIOException _) {
             return view;
         }
     }
@@ -185,7 +185,7 @@ final class RealNode implements GroupNode {
         try {
             var field = MASTER_PORT.matcher(call(List.of("INFO", "replication")).text());
             return field.find() ? Integer.parseInt(field.group(1)) : 0;
-        } catch (UncheckedIOException e) {
+        } catch (UncheckedIOException _) {
             return 0;
         }
     }

@@ -36,7 +36,7 @@ public final class Fields {
                 handle =
                         MethodHandles.privateLookupIn(owner, MethodHandles.lookup())
                                 .unreflectVarHandle(field);
-            } catch (IllegalAccessException e) {
+            } catch (IllegalAccessException _) {
                 return -1;
             }
             FIELDS.add(field);

@@ -75,7 +75,7 @@ public final class Coroutine {
     public boolean suspend() {
         try {
             return (boolean) YIELD.invokeExact();
-        } catch (IllegalStateException pinned) {
+        } catch (IllegalStateException _) {
             return false;
         } catch (Throwable e) {
             throw unchecked(e);

@@ -168,7 +168,7 @@ final class Connection implements LinkListener {
         boolean wasPolling = isPollingBuffer;
         isPollingBuffer = !isWritable();
         if (isPollingBuffer) {
-            var unused = stack.eventQueue().after(FULL_BUFFER_POLL_NANOS, this::pollWhileFull);
+            var _ = stack.eventQueue().after(FULL_BUFFER_POLL_NANOS, this::pollWhileFull);
         } else if (wasPolling) notifyChanged();
     }
 

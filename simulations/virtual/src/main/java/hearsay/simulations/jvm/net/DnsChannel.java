@@ -53,7 +53,7 @@ final class DnsChannel extends DatagramChannel implements Pollable {
         var query = isToResolver && !isBlocking() ? DnsQuery.parse(source) : null;
         if (query == null) throw refuse();
         if (localAddress == null) bind(null);
-        var unused =
+        var _ =
                 stack.eventQueue()
                         .after(stack.lookupDelayNanos(query.name()), () -> answer(query, target));
         return length;

@@ -45,7 +45,7 @@ record DnsQuery(short id, String name, short type, ByteBuffer question) {
             if (message.getShort() != CLASS_INTERNET) return null;
             var question = message.slice(HEADER_BYTES, message.position() - HEADER_BYTES);
             return new DnsQuery(message.getShort(0), name.toString(), type, question);
-        } catch (BufferUnderflowException e) {
+        } catch (BufferUnderflowException _) {
             return null;
         }
     }

@@ -55,7 +55,7 @@ public final class JdkPatcher implements ClassFileTransformer {
         if (installFailure != null) throw installFailure;
         if (isInstalled) return;
         // First, so that its message is not wrapped in the error of a static initializer.
-        var unused = Agent.instrumentation();
+        var _ = Agent.instrumentation();
         try {
             new JdkPatcher().patchJdk();
             isInstalled = true;
@@ -85,7 +85,7 @@ public final class JdkPatcher implements ClassFileTransformer {
 
         var instrumentation = Agent.instrumentation();
         // The transformer is not called for classes that it loads itself, so have it load them now.
-        byte[] unused = patch(classFileOf("java/lang/Thread"), patchesFor("java/lang/Thread"));
+        byte[] _ = patch(classFileOf("java/lang/Thread"), patchesFor("java/lang/Thread"));
         instrumentation.addTransformer(this, true);
         instrumentation.retransformClasses(
                 Arrays.stream(instrumentation.getAllLoadedClasses())

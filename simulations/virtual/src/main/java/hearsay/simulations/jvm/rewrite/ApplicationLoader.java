@@ -67,7 +67,7 @@ public final class ApplicationLoader extends ClassLoader {
         this.isShared = isShared;
         // Surefire enables assertions on its own loader only, and a seed must not depend on -ea.
         setDefaultAssertionStatus(true);
-        var unused = Agent.instrumentation();
+        var _ = Agent.instrumentation();
     }
 
     /// Returns the loader for the classes of a source, which is the same for each call until it [is
@@ -86,7 +86,7 @@ public final class ApplicationLoader extends ClassLoader {
                         SHARED_PACKAGES.stream().anyMatch(name::startsWith)
                                 && key.applicationPackages().stream().noneMatch(name::startsWith);
         CACHE.values().removeIf(ApplicationLoader::isRetired);
-        return CACHE.computeIfAbsent(key, unused -> new ApplicationLoader(source, isShared));
+        return CACHE.computeIfAbsent(key, _ -> new ApplicationLoader(source, isShared));
     }
 
     /// Returns whether a simulation has been stopped because it generated a class whose name an
@@ -164,7 +164,7 @@ public final class ApplicationLoader extends ClassLoader {
             definitionDepth--;
         }
         // A class outlives a simulation, so its hash must not depend on which one asked first.
-        int unused = IdentityHashes.assign(type, name.hashCode());
+        int _ = IdentityHashes.assign(type, name.hashCode());
         return type;
     }
 
@@ -233,7 +233,7 @@ public final class ApplicationLoader extends ClassLoader {
         String name = packageOf(className);
         if (name.isEmpty() || getDefinedPackage(name) != null) return;
         var attributes = manifestAttributes(location);
-        var unused =
+        var _ =
                 definePackage(
                         name,
                         attributes.getValue(Attributes.Name.SPECIFICATION_TITLE),
@@ -276,7 +276,7 @@ public final class ApplicationLoader extends ClassLoader {
         URL location;
         try {
             location = URI.create(root).toURL();
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IOException | IllegalArgumentException _) {
             location = null; // The source loader has a URL scheme of its own.
         }
         return new ProtectionDomain(

@@ -99,7 +99,7 @@ public final class StaticState {
     static Enum<?> canonical(Enum<?> constant) {
         var first = ENUM_CONSTANTS.get(constant.getClass()).putIfAbsent(constant.name(), constant);
         if (first != null) return first;
-        int unused = IdentityHashes.assign(constant, constant.name().hashCode());
+        int _ = IdentityHashes.assign(constant, constant.name().hashCode());
         return constant;
     }
 

@@ -90,7 +90,7 @@ public final class JdkState {
         for (var arena : arenas) {
             try {
                 arena.close();
-            } catch (Exception e) {
+            } catch (Exception _) {
                 // It is closed already, frees itself, or is confined to a thread that is gone.
             }
         }

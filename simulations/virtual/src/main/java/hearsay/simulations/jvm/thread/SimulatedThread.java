@@ -118,7 +118,7 @@ public final class SimulatedThread {
     private void runBody() {
         try {
             identity.run();
-        } catch (Scheduler.StoppedError e) {
+        } catch (Scheduler.StoppedError _) {
             // The scheduler reports the cause.
         } catch (Throwable e) {
             reportUncaught(e);
@@ -257,7 +257,7 @@ public final class SimulatedThread {
     }
 
     void suspendForever() {
-        var unused = coroutine().suspend();
+        var _ = coroutine().suspend();
         throw new Scheduler.StoppedError();
     }
 
@@ -284,7 +284,7 @@ public final class SimulatedThread {
 
     private void makeRunnable() {
         state = Thread.State.RUNNABLE;
-        var unused = scheduler.eventQueue().after(scheduler.nextWakeupDelayNanos(), this::dispatch);
+        var _ = scheduler.eventQueue().after(scheduler.nextWakeupDelayNanos(), this::dispatch);
     }
 
     private void onTimeout() {

@@ -60,7 +60,7 @@ public final class Watchdog extends Thread {
         while (true) {
             try {
                 Thread.sleep(timeoutMillis() / CHECKS_PER_TIMEOUT);
-            } catch (InterruptedException closed) {
+            } catch (InterruptedException _) {
                 return;
             }
             long progress = PROGRESS.get();

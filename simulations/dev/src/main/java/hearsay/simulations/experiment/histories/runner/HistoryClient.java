@@ -78,7 +78,7 @@ public final class HistoryClient implements AutoCloseable {
         try {
             transport.write((command + "\r\n").getBytes(StandardCharsets.UTF_8));
             return true;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }
@@ -88,9 +88,9 @@ public final class HistoryClient implements AutoCloseable {
         try {
             int type = transport.read(timeoutMillis);
             return type < 0 ? CLOSED : readReply(type);
-        } catch (SocketTimeoutException e) {
+        } catch (SocketTimeoutException _) {
             return NO_REPLY;
-        } catch (EOFException | SocketException e) {
+        } catch (EOFException | SocketException _) {
             return CLOSED;
         } catch (IOException e) {
             return "(" + e.getMessage() + ")";
@@ -138,7 +138,7 @@ public final class HistoryClient implements AutoCloseable {
     public void close() {
         try {
             transport.close();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // The socket is unusable either way.
         }
     }

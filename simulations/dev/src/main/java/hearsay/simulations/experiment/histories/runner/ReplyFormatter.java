@@ -20,7 +20,7 @@ public final class ReplyFormatter {
     public static String formatLine(String command, SequencedMap<Integer, String> replies) {
         Map<String, List<Integer>> groups = new LinkedHashMap<>();
         replies.forEach(
-                (index, reply) -> groups.computeIfAbsent(reply, a -> new ArrayList<>()).add(index));
+                (index, reply) -> groups.computeIfAbsent(reply, _ -> new ArrayList<>()).add(index));
         return groups.entrySet().stream()
                 .map(group -> group.getValue() + " " + group.getKey())
                 .collect(Collectors.joining("; ", command + ": ", ""));

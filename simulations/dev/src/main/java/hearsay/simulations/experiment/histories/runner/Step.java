@@ -77,7 +77,7 @@ public sealed interface Step {
 
     default String format() {
         return switch (this) {
-            case Inject(Fault.ManualFailover(var kind), var target) when target.isSentinel() ->
+            case Inject(Fault.ManualFailover(_), var target) when target.isSentinel() ->
                     "failover by " + target;
             case Inject(Fault.ManualFailover(var kind), var target) ->
                     "failover "

@@ -82,16 +82,14 @@ public abstract class ComparedNodes implements AutoCloseable {
     public final String perform(Step step) throws IOException, InterruptedException {
         String reply = "";
         switch (step) {
-            case Step.Inject(Fault.Crash crash, TargetProcess target) -> kill(target.index());
-            case Step.Revert(Fault.Crash crash, TargetProcess target) -> start(target.index());
-            case Step.Inject(Fault.Pause pause, TargetProcess target) ->
+            case Step.Inject(Fault.Crash _, TargetProcess target) -> kill(target.index());
+            case Step.Revert(Fault.Crash _, TargetProcess target) -> start(target.index());
+            case Step.Inject(Fault.Pause _, TargetProcess target) ->
                     group.control().pause(portOf(target.index()));
-            case Step.Revert(Fault.Pause pause, TargetProcess target) ->
+            case Step.Revert(Fault.Pause _, TargetProcess target) ->
                     group.control().resume(portOf(target.index()));
-            case Step.Inject(Fault.Partition partition, TargetProcess target) ->
-                    cut(target.index());
-            case Step.Revert(Fault.Partition partition, TargetProcess target) ->
-                    heal(target.index());
+            case Step.Inject(Fault.Partition _, TargetProcess target) -> cut(target.index());
+            case Step.Revert(Fault.Partition _, TargetProcess target) -> heal(target.index());
             default -> reply = executeSpecificStep(step);
         }
         return step.format() + ": " + normalize(reply);
@@ -129,7 +127,7 @@ public abstract class ComparedNodes implements AutoCloseable {
         List<String> before = isDown(index) ? List.of() : callForList(index, "CONFIG", "GET", name);
         if (before.size() == 2)
             originalSettings
-                    .computeIfAbsent(index, node -> new LinkedHashMap<>())
+                    .computeIfAbsent(index, _ -> new LinkedHashMap<>())
                     .putIfAbsent(name, before.getLast());
         return call(index, "CONFIG", "SET", name, value);
     }
@@ -143,7 +141,7 @@ public abstract class ComparedNodes implements AutoCloseable {
     protected final List<String> callForList(int index, String... args) {
         try (var connection = group.connect(portOf(index))) {
             return connection.callForList(args);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return List.of();
         }
     }

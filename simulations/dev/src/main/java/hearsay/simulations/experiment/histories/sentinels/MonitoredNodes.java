@@ -80,7 +80,7 @@ final class MonitoredNodes extends ComparedNodes {
     @Override
     protected String executeSpecificStep(Step step) throws InterruptedException {
         return switch (step) {
-            case Step.Inject(Fault.ManualFailover failover, TargetProcess sentinel) ->
+            case Step.Inject(Fault.ManualFailover _, TargetProcess sentinel) ->
                     call(sentinel, "SENTINEL", "FAILOVER", SentinelProcesses.MASTER_NAME);
             case Step.CrashInFailover(TargetProcess sentinel, String milestone) ->
                     crashDuringFailover(sentinel, milestone);
@@ -156,7 +156,7 @@ final class MonitoredNodes extends ComparedNodes {
                     .map(MonitoredNodes::pairs)
                     .sorted(Comparator.comparing(row -> row.getOrDefault("port", "")))
                     .toList();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return List.of();
         }
     }

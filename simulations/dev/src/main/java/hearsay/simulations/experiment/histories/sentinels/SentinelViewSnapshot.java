@@ -65,7 +65,7 @@ final class SentinelViewSnapshot {
     }
 
     private void addReply(String query, TargetProcess process, String reply) {
-        replies.computeIfAbsent(query, q -> new LinkedHashMap<>()).put(process.number(), reply);
+        replies.computeIfAbsent(query, _ -> new LinkedHashMap<>()).put(process.number(), reply);
     }
 
     private void expect(boolean condition) {

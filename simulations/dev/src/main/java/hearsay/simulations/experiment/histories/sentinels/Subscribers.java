@@ -35,7 +35,7 @@ final class Subscribers implements AutoCloseable {
                 client.send("SUBSCRIBE " + CHANNEL);
                 client.receive(REPLY_TIMEOUT_MILLIS);
                 clients.put(sentinel, client);
-            } catch (IOException e) {
+            } catch (IOException _) {
                 // The Sentinel is not accepting connections, so this step runs without its
                 // subscriber.
             }
