@@ -1,7 +1,5 @@
 package hearsay.simulations.benchmark;
 
-import hearsay.simulations.measure.MeasuredNode;
-import hearsay.simulations.measure.RedisBenchmark;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import hearsay.node.fault.CommandLog;
@@ -11,6 +9,8 @@ import hearsay.node.host.FreePorts;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.Table;
+import hearsay.simulations.measure.MeasuredNode;
+import hearsay.simulations.measure.RedisBenchmark;
 import hearsay.simulations.process.FaultEndpoint;
 import hearsay.simulations.program.NodeKind;
 import hearsay.simulations.statistics.Sample;

@@ -1,9 +1,9 @@
 package hearsay.simulations.benchmark;
 
-import hearsay.simulations.measure.MeasuredNode;
-import hearsay.simulations.measure.PingLatencyProbe;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.measure.MeasuredNode;
+import hearsay.simulations.measure.PingLatencyProbe;
 import hearsay.simulations.program.NodeKind;
 import hearsay.tiers.Eventually;
 import hearsay.tiers.Soak;

@@ -1,10 +1,10 @@
 package hearsay.simulations.experiment.pods;
 
-import hearsay.simulations.plain.ServerProcess;
 import static hearsay.simulations.experiment.pods.PlainDeployment.GROUP;
 import static hearsay.simulations.experiment.pods.PlainDeployment.HOST;
 
 import hearsay.node.host.FreePorts;
+import hearsay.simulations.plain.ServerProcess;
 import hearsay.simulations.scenario.Study;
 import hearsay.tiers.ExternalTools;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package hearsay.simulations.experiment.pods;
 
-import hearsay.simulations.plain.ServerProcess;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import hearsay.node.config.StockConfig;
 import hearsay.node.host.FreePorts;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
+import hearsay.simulations.plain.ServerProcess;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.world.World;
 import hearsay.tiers.ComputeOnly;

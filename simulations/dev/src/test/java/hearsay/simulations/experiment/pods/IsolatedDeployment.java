@@ -1,10 +1,10 @@
 package hearsay.simulations.experiment.pods;
 
-import hearsay.simulations.plain.ServerProcess;
 import static hearsay.simulations.experiment.pods.PlainDeployment.GROUP;
 import static hearsay.simulations.experiment.pods.PlainDeployment.HOST;
 
 import hearsay.simulations.experiment.pods.OutageSetting.Topology;
+import hearsay.simulations.plain.ServerProcess;
 import hearsay.simulations.process.Signal;
 import hearsay.tiers.ExternalTools;
 import java.io.IOException;
