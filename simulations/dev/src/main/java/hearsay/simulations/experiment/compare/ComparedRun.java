@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/// A run, with the troubles that the model and a binary should have equally often.
+/// A run, with the symptoms that the model and a binary should have equally often.
 ///
 /// @param states see [#statesOf]
 record ComparedRun(SeedResult result, List<String> states) {
     static final String LOST_WRITES = "writes are lost";
 
-    /// The troubles of which a real server's log tells as surely as the model's events.
+    /// The symptoms that a real server's log shows as reliably as the model's events.
     private static final Set<State> REACHED =
             EnumSet.of(
                     State.SYNCING, State.REFUSING, State.SAVE_FAILING, State.CONVICTS, State.TILT);
