@@ -6,6 +6,7 @@ import hearsay.simulations.console.ProgramName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,7 +95,11 @@ class UsageErrorsTest {
     @ParameterizedTest
     @ValueSource(strings = {"--real 7001", "--real=7001"})
     void unknown_directive_of_up_suggests_the_option_that_it_means(String option) {
-        var result = CliResult.run(("up --dir " + directory + " " + option).split(" ", -1));
+        var arguments =
+                Stream.concat(
+                        Stream.of("up", "--dir=" + directory), Stream.of(option.split(" ", -1)));
+
+        var result = CliResult.run(arguments.toArray(String[]::new));
 
         assertThat(result.exitCode()).isEqualTo(2);
         assertThat(result.output()).contains("Did you mean: --real-ports");
