@@ -64,6 +64,8 @@ class CrashRecoveryIT {
         Recovery recovery = run.recovery().orElseThrow();
         assertThat(recovery.crashedPort()).isEqualTo(port);
         assertThat(recovery.promotedPort()).hasValue(port + 3);
+        assertThat(recovery.crashedShard().errors())
+                .anyMatch(error -> error.kind().equals("MOVED"));
         for (MetricId metric : List.of(Recovery.FIRST_WRITE, Recovery.AGREEMENT, Recovery.IN_SYNC))
             assertThat(valueOf(metric, run)).as(metric.name()).isPositive();
         for (int each = port; each < port + 6; each++)
