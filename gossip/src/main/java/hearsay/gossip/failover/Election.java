@@ -91,12 +91,12 @@ public final class Election {
     /// Returns whether a vote is for the last election, and has arrived while the next one is
     /// scheduled. Redis and Valkey count it for the next one, because they reset the count when
     /// they schedule an election, but its epoch only when they start it.
-    public boolean isLate(long voteEpoch) {
+    private boolean isLate(long voteEpoch) {
         return state instanceof Delayed && voteEpoch >= requestedEpoch;
     }
 
     private List<Effect> countVote(NodeId voter, long epoch) {
-        if (isLate(epoch) && !rules.has(Difference.LATE_VOTES_ARE_IGNORED)) lateVoteCount++;
+        if (isLate(epoch)) lateVoteCount++;
         if (state instanceof AwaitingVotes votes && epoch >= votes.epoch()) {
             state = votes.withVoter(voter);
         }

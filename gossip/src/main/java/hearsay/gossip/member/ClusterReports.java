@@ -196,7 +196,6 @@ final class ClusterReports {
         if (!state.has(Difference.SHARDS_SKIPS_FAILED_MASTER)) {
             return hasReplacedMaster ? List.of() : shard.getFirst().shardMaster().slots().ranges();
         }
-        if (hasReplacedMaster) state.appliedImprovements.add(Difference.SHARDS_SKIPS_FAILED_MASTER);
         boolean findsOwner = state.has(Difference.SHARDS_FINDS_SLOT_OWNER);
         for (Node node : shard)
             if ((findsOwner || node.isReplica()) && !node.slots().isEmpty())

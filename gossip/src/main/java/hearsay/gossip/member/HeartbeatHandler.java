@@ -390,7 +390,6 @@ final class HeartbeatHandler {
                             && peer.slots().isEmpty()
                             && peer.shardId().equals(claimant.shardId());
             if (replaced && state.view.openSlots.replacePeer(peer, claimant)) {
-                state.appliedImprovements.add(Difference.OPEN_SLOTS_FOLLOW_FAILOVER);
                 state.out.log(new ClusterLogEvent.OpenSlotsInherited(peer.name(), claimant.name()));
             }
         }

@@ -306,10 +306,7 @@ public final class Member {
         if (self.isReplica() && !fromMaster) {
             throw new ClusterCommandException("Please use SETSLOT only with masters.");
         }
-        boolean acceptsTimeout =
-                state.has(Difference.SETSLOT_WAITS_FOR_REPLICAS)
-                        || state.has(Difference.SETSLOT_REACHES_REPLICAS);
-        var request = SetSlot.parse(args, acceptsTimeout);
+        var request = SetSlot.parse(args, state.has(Difference.SETSLOT_WAITS_FOR_REPLICAS));
         setSlotHandler.validate(request, keysInSlot.applyAsInt(request.slot()), fromMaster);
         return request;
     }
@@ -549,11 +546,6 @@ public final class Member {
     public int countFailureReports(String id, long nowMillis) {
         state.now = nowMillis;
         return reports.countFailureReports(id);
-    }
-
-    /// Returns the [Difference#IMPROVEMENTS] that have changed this member's behaviour so far.
-    public Set<Difference> appliedImprovements() {
-        return Collections.unmodifiableSet(state.appliedImprovements);
     }
 
     /// Returns the current content of nodes.conf.

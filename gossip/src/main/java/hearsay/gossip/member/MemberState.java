@@ -49,8 +49,7 @@ final class MemberState {
     /// The nodes that were PFAIL at the last tick. Every heartbeat includes them.
     final List<Node> suspects = new ArrayList<>();
 
-    /// The [Difference#IMPROVEMENTS] that have changed this member's behaviour so far.
-    final Set<Difference> appliedImprovements = EnumSet.noneOf(Difference.class);
+
 
     MemberState(
             GossipSettings settings,
@@ -181,31 +180,21 @@ final class MemberState {
         view.remove(node);
     }
 
-    /// Takes a new config epoch without consensus, unless this node's epoch is already the greatest
-    /// and is unique. Two nodes may do so at once; the collision is resolved later. Returns whether
-    /// the epoch changed.
+    /// Takes a new config epoch without consensus, unless this node's epoch is already the
+    /// greatest. Two nodes may do so at once; the collision is resolved later. Returns whether the
+    /// epoch changed.
     ///
-    /// Redis keeps the greatest epoch even if it is shared. However, an import that finishes with
-    /// the same epoch as the source node yields a claim that no node accepts, and the import is
-    /// undone if the source is the node that resolves the collision by taking a greater epoch.
+    /// As in Redis, the greatest epoch is kept even if it is shared. An import that finishes with
+    /// the epoch of its source is therefore undone if the source resolves the collision.
     boolean bumpEpoch() {
         long myEpoch = self().configEpoch();
-        boolean isGreatest = myEpoch != 0 && myEpoch == view.maxEpoch();
-        if (isGreatest && view.rules.keepsGreatestEpoch(isShared(myEpoch))) return false;
-        if (isGreatest) appliedImprovements.add(Difference.SHARED_EPOCH_IS_BUMPED);
+        if (myEpoch != 0 && myEpoch == view.maxEpoch()) return false;
         view.currentEpoch++;
         self().setConfigEpoch(view.currentEpoch);
         out.saveSync();
         broadcastRoleIf(Difference.EPOCH_BUMP_IS_BROADCAST);
         out.log(new ClusterLogEvent.EpochBumped(self().configEpoch()));
         return true;
-    }
-
-    private boolean isShared(long epoch) {
-        for (Node node : view.nodes) {
-            if (!node.isMyself() && node.isMaster() && node.configEpoch() == epoch) return true;
-        }
-        return false;
     }
 
     void updateState() {

@@ -53,7 +53,9 @@ final class PacketHandler {
                 && heartbeatHandler.tryHandleUnchanged(link, heartbeat)) return;
         var header = message.header();
         if (isWrongPeer(link, header)) {
-            creditToFormerPeer(Objects.requireNonNull(link.node()), header);
+            // Redis and Valkey store the sender's epochs before they compare the IDs. A dead master
+            // can so get a newer epoch than its successor, and win its slots back.
+            process(Objects.requireNonNull(link.node()), header);
             if (message instanceof Heartbeat) clearAddress(link);
             return;
         }
@@ -94,14 +96,6 @@ final class PacketHandler {
         var node = link.node();
         if (link.inbound() || node == null || node.isInHandshake()) return false;
         return !node.id().equals(header.sender());
-    }
-
-    /// Redis and Valkey take the sender from the link, and store its epochs before they compare the
-    /// IDs. A dead master can so get a newer epoch than its successor, and win its slots back.
-    private void creditToFormerPeer(Node peer, Header header) {
-        if (!state.has(Difference.SENDER_IS_VERIFIED)) process(peer, header);
-        else if (header.configEpoch() > peer.configEpoch())
-            state.appliedImprovements.add(Difference.SENDER_IS_VERIFIED);
     }
 
     private void clearAddress(Link link) {
@@ -206,8 +200,6 @@ final class PacketHandler {
     private void onVote(Node voter, Header header) {
         if (!voter.isVoter()) return;
         state.out.log(new ClusterLogEvent.VoteReceived(voter.name(), header.currentEpoch()));
-        if (state.election.isLate(header.currentEpoch()))
-            state.appliedImprovements.add(Difference.LATE_VOTES_ARE_IGNORED);
         state.election.on(
                 new Election.Event.VoteGranted(voter.id(), header.currentEpoch()), state.now);
         state.out.defer(DeferredTask.CHECK_FAILOVER);

@@ -25,7 +25,7 @@ import java.util.List;
 /// The target broadcasts the change as soon as it is saved to nodes.conf. If the client pipelines
 /// many commands, one broadcast covers many slots.
 ///
-/// A master first propagates the command to its replicas through the replication stream, so that a
+/// In Valkey, a master first propagates the command to its replicas through the replication stream, so that a
 /// replica promoted during a migration knows the open slots. On a replica the command only changes
 /// the view. Its save may be deferred by a tick, because a restarted replica receives the open
 /// slots again anyway.
@@ -108,7 +108,6 @@ final class SetSlotHandler {
             case NODE -> assign(slot, requireMaster(request, ""), keyCount);
         }
         state.out.defer(DeferredTask.UPDATE_STATE);
-        if (fromMaster) state.appliedImprovements.add(Difference.SETSLOT_REACHES_REPLICAS);
         if (fromMaster) state.out.saveSoon();
         else state.out.saveNow();
     }

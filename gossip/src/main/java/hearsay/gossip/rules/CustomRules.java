@@ -198,11 +198,6 @@ public final class CustomRules extends Rules {
     }
 
     @Override
-    public boolean keepsGreatestEpoch(boolean isShared) {
-        return standard.keepsGreatestEpoch(isShared);
-    }
-
-    @Override
     public long epochOfRestartedReplica(long masterEpoch) {
         return standard.epochOfRestartedReplica(masterEpoch);
     }

@@ -30,8 +30,7 @@ public enum RuleName {
     /// Replicas do not migrate to a promoted master that has none.
     HEIRS_STAY_ALONE,
 
-    /// A node with the greatest epoch keeps it even if another node shares it, as a replica shares
-    /// its master's after a restart.
+    /// A restarted replica has its master's epoch, and keeps it in a takeover if it is the greatest.
     SHARED_EPOCH_SUFFICES,
 
     /// A slot that its owner has given up is still protected by that owner's epoch.

@@ -72,11 +72,6 @@ public final class RuleVariants {
         }
 
         @Override
-        public boolean keepsGreatestEpoch(boolean isShared) {
-            return true;
-        }
-
-        @Override
         public long epochOfRestartedReplica(long masterEpoch) {
             return masterEpoch;
         }

@@ -35,7 +35,7 @@ public class Rules {
     private final Set<Difference> differences;
 
     protected Rules() {
-        this(Difference.IMPROVEMENTS);
+        this(Set.of());
     }
 
     Rules(Set<Difference> differences) {
@@ -250,14 +250,6 @@ public class Rules {
     /// any epoch. Such a slot is not announced as the owner's either.
     public boolean isReleasedSlotClaimable() {
         return true;
-    }
-
-    /// Returns whether a node that bumps its epoch without consensus may keep its current one,
-    /// which is already the greatest.
-    ///
-    /// @param isShared whether another master has the same epoch; Redis 7.2 does not check this
-    public boolean keepsGreatestEpoch(boolean isShared) {
-        return !isShared || !has(Difference.SHARED_EPOCH_IS_BUMPED);
     }
 
     /// Returns a replica's own config epoch after a restart: 0, as before the restart.

@@ -239,25 +239,6 @@ public enum Difference {
             "9.2",
             "A transaction in the AOF is replayed even if the default user may not run its commands."),
 
-    // ---- Improvements that no real server has; see IMPROVEMENTS. ----
-
-    SETSLOT_REACHES_REPLICAS(
-            "-",
-            "-",
-            "CLUSTER SETSLOT is replicated if all replicas sent `REPLCONF capa setslot`."),
-    SHARED_EPOCH_IS_BUMPED(
-            "-",
-            "-",
-            "A master that finishes an import takes a new config epoch if another master shares its own."),
-    LATE_VOTES_ARE_IGNORED(
-            "-",
-            "-",
-            "A vote from an earlier election does not count if it arrives while the next one is scheduled."),
-    SENDER_IS_VERIFIED(
-            "-",
-            "-",
-            "The epochs of a new node at a peer's address are not credited to that peer."),
-
     // ---- Cluster: commands. ----
 
     SETSLOT_REJECTS_MYSELF(
@@ -593,19 +574,6 @@ public enum Difference {
     INFO_THREADS("8.0", "-", "The section Threads exists.");
 
     // spotless:on
-
-    /// The differences that the names `redis-7.2`, `redis-7.4` and `redis-8.4` have in addition to
-    /// those of their release. An exact version such as `redis-7.2.11` does not add them.
-    public static final Set<Difference> IMPROVEMENTS =
-            Collections.unmodifiableSet(
-                    EnumSet.of(
-                            SETSLOT_REACHES_REPLICAS,
-                            OPEN_SLOTS_FOLLOW_FAILOVER,
-                            SHARED_EPOCH_IS_BUMPED,
-                            LATE_VOTES_ARE_IGNORED,
-                            SENDER_IS_VERIFIED,
-                            SHARDS_SKIPS_FAILED_MASTER,
-                            AOF_REPLAY_IGNORES_ACL));
 
     private final String redisReleases;
     private final String valkeyReleases;

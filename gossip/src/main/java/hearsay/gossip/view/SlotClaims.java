@@ -93,22 +93,12 @@ public final class SlotClaims {
     private static boolean isClaimAccepted(ClusterView view, int slot, Node claimant, long epoch) {
         var slots = view.slots;
         var owner = slots.owner(slot);
-        if (view.openSlots.isImporting(slot) && !view.rules.has(Difference.CLAIMS_END_IMPORTS)) {
-            if (!view.rules.has(Difference.OPEN_SLOTS_FOLLOW_FAILOVER)) return false;
-            if (!replacedSource(claimant, owner, view.openSlots.source(slot))) return false;
-        }
+        if (view.openSlots.isImporting(slot) && !view.rules.has(Difference.CLAIMS_END_IMPORTS))
+            return false;
         return owner == null
                 || slots.isUnclaimed(slot)
                 || view.grantedSlots.contains(slot)
                 || view.rules.outranks(epoch, owner.configEpoch());
-    }
-
-    /// Returns whether the source of an import was replaced by one of its replicas. Such a claim
-    /// decides nothing about the migration. Ignoring it would leave the slot bound to a dead node,
-    /// and this node would consider the whole cluster down.
-    private static boolean replacedSource(
-            Node claimant, @Nullable Node owner, @Nullable Node source) {
-        return owner != null && owner == source && claimant.shardId().equals(owner.shardId());
     }
 
     /// Returns the master's master, which exists when this node's master has lost its last slot.

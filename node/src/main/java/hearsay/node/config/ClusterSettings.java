@@ -72,14 +72,6 @@ public record ClusterSettings(
         return values.getString("hearsay-cluster-bus").equals("akka");
     }
 
-    /// Returns the rule set. `hearsay-separate-elections yes` is an older way to select the
-    /// separate-elections rules.
-    private static RuleName rules(DirectiveValues values) {
-        RuleName rules = RuleName.of(values.getString("hearsay-rules"));
-        boolean separate = values.getBoolean("hearsay-separate-elections");
-        return separate && rules == RuleName.REDIS ? RuleName.SEPARATE_ELECTIONS : rules;
-    }
-
     static ClusterSettings of(DirectiveValues values) {
         return new ClusterSettings(
                 values.getBoolean("cluster-enabled"),
@@ -106,7 +98,7 @@ public record ClusterSettings(
                 values.getLong("cluster-link-sendbuf-limit"),
                 values.value("hearsay-seed-nodes"),
                 values.getString("hearsay-authority"),
-                rules(values),
+                RuleName.of(values.getString("hearsay-rules")),
                 values.value("hearsay-cut-off"));
     }
 }

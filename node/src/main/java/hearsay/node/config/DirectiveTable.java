@@ -18,7 +18,9 @@ final class DirectiveTable {
 
     static {
         for (ServerVersion version : ServerVersion.lines()) {
-            TABLES.put(version, new DirectiveTable(NewerDirectives.of(version)));
+            var table = new DirectiveTable(NewerDirectives.of(version));
+            for (ServerVersion each : ServerVersion.values())
+                if (each.line() == version) TABLES.put(each, table);
         }
     }
 
@@ -41,7 +43,7 @@ final class DirectiveTable {
     }
 
     static DirectiveTable of(ServerVersion version) {
-        return Objects.requireNonNull(TABLES.get(version.line()));
+        return Objects.requireNonNull(TABLES.get(version));
     }
 
     /// Returns all directives, in the order of `CONFIG GET *`.
@@ -107,7 +109,7 @@ final class DirectiveTable {
     static String versionsWith(String name) {
         return ServerVersion.lines().stream()
                 .filter(version -> of(version).find(name) != null)
-                .map(ServerVersion::id)
+                .map(ServerVersion::lineId)
                 .collect(Collectors.joining(", "));
     }
 }

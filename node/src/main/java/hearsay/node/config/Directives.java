@@ -48,8 +48,7 @@ import org.jspecify.annotations.Nullable;
 /// - `hearsay-authority`: the directory of the certificate authority whose certificates these JVMs
 ///   use to authenticate each other.
 /// - `hearsay-rules`: replaces one of Redis' cluster or Sentinel decisions with an alternative; see
-///   [RuleName]. All nodes should use the same rules. `hearsay-separate-elections yes` is shorthand
-///   for one of these.
+///   [RuleName]. All nodes should use the same rules.
 /// - `hearsay-log-format`, `hearsay-log-timestamp-format`: Valkey 9.1's `log-format` and
 ///   `log-timestamp-format`, for every version.
 /// - `hearsay-cut-off`: creates a deliberate partition; see [BlockedPeer].
@@ -98,7 +97,7 @@ public final class Directives {
         choice("enable-debug-command",     "", "no", Choice.of("no", "yes", "local"), SUPPORTED, IMMUTABLE),
         choice("enable-protected-configs", "", "no", Choice.of("no", "yes", "local"), SUPPORTED, IMMUTABLE),
         choice("enable-module-command",    "", "no", Choice.of("no", "yes", "local"), MODULES, IMMUTABLE),
-        choice("hearsay-version",          "", ServerVersion.DEFAULT.id(), new Choice(ServerVersion.ids(), Map.of()), SUPPORTED, IMMUTABLE),
+        choice("hearsay-version",          "", ServerVersion.DEFAULT.id(), new Choice(ServerVersion.ids(), ServerVersion.idsByLine()), SUPPORTED, IMMUTABLE),
         integer("shutdown-timeout",        "", 0, INT, 10,           SUPPORTED),
         signal("shutdown-on-sigint",       List.of()),
         signal("shutdown-on-sigterm",      List.of()),
@@ -156,7 +155,6 @@ public final class Directives {
         choice("hearsay-tls-library",                "",                              "auto", Choice.of("auto", "boringssl"), SUPPORTED, HIDDEN),
         text("hearsay-authority",                    "",                              "",                                SUPPORTED, IMMUTABLE),
         choice("hearsay-rules",                      "",                              RuleName.REDIS.configName(), new Choice(RuleName.configNames(), Map.of()), SUPPORTED, IMMUTABLE),
-        yesNo("hearsay-separate-elections",          "",                              false,                             SUPPORTED, IMMUTABLE),
         custom("hearsay-cut-off",                   "",                              new BlockedPeer.ListType(), List.of(),   SUPPORTED),
 
         // Memory and expiry

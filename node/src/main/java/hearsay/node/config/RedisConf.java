@@ -1,5 +1,6 @@
 package hearsay.node.config;
 
+import hearsay.gossip.rules.RuleName;
 import hearsay.gossip.version.Difference;
 import hearsay.node.acl.InvalidRuleException;
 import hearsay.node.acl.RuleParser;
@@ -31,7 +32,7 @@ import java.util.function.Predicate;
 public final class RedisConf {
 
     /// The Redis version reported in error messages and to clients.
-    public static final String REDIS_VERSION = "7.2.6";
+    public static final String REDIS_VERSION = ServerVersion.DEFAULT.number();
 
     /// The output of `--version`. Tools take its first number, or its third word, as Redis'
     /// version.
@@ -51,6 +52,10 @@ public final class RedisConf {
                             "list-max-ziplist-entries",
                             "list-max-ziplist-value",
                             "lua-replicate-commands"));
+
+    /// The directive with which the files of 428715858 and earlier select `hearsay-rules
+    /// separate-elections`, unless they select other rules.
+    private static final String STORED_SEPARATE_ELECTIONS = "hearsay-separate-elections";
 
     private final ConfigFiles files;
     private final BiPredicate<ServerVersion, String> isCommand;
@@ -74,6 +79,7 @@ public final class RedisConf {
     private final Set<String> addedCommands = new TreeSet<>();
     private final List<UserLine> users = new ArrayList<>();
     private final List<SentinelLine> sentinelLines = new ArrayList<>();
+    private boolean hasStoredSeparateElections;
     private boolean modulesLoaded;
     private boolean modulesConfigured;
 
@@ -140,6 +146,13 @@ public final class RedisConf {
         readLines(text, 0);
         validate();
         settings.refresh();
+        if (hasStoredSeparateElections && settings.cluster().rules() == RuleName.REDIS) {
+            settings.load(
+                    Directives.require("hearsay-rules"),
+                    List.of(RuleName.SEPARATE_ELECTIONS.configName()),
+                    false);
+            settings.refresh();
+        }
         for (Directive<?> directive : settings.directives().all()) {
             if (settings.isSetButUnsupported(directive))
                 warnings.add(Settings.unsupportedWarning(directive));
@@ -239,6 +252,8 @@ public final class RedisConf {
                     });
         } else if (directive != null) {
             set(directive, args);
+        } else if (name.equals(STORED_SEPARATE_ELECTIONS) && args.size() == 2) {
+            hasStoredSeparateElections = args.get(1).equalsIgnoreCase("yes");
         } else if (DEPRECATED_DIRECTIVES.contains(name) && args.size() == 2) {
             return;
         } else if (name.equals("rename-command") && args.size() == 3) {

@@ -43,7 +43,6 @@ public final class Dispatcher implements RequestRunner {
     private final CommandTable table;
     private final Admission admission;
     private final MigrationGate migrationGate;
-    private boolean hasReplayedForbiddenCommand;
     private final ScriptCommandGateway scriptedCalls;
     private final VersionHints hints;
     private final CommandStatistics commandStats;
@@ -323,16 +322,10 @@ public final class Dispatcher implements RequestRunner {
 
     /// Redis replays the AOF as the default user, whose permissions EXEC checks (redis#14541).
     private boolean isDroppedFromAof(Command command, Arguments request) {
-        if (!server.environment().machine().isSimulated()
-                || Permissions.check(server.authenticator().users().defaultUser(), command, request)
-                        == null) return false;
-        hasReplayedForbiddenCommand = true;
-        return !server.settings().server().version().has(Difference.AOF_REPLAY_IGNORES_ACL);
-    }
-
-    /// Returns whether the AOF had a transaction that the default user may not run.
-    public boolean hasReplayedForbiddenCommand() {
-        return hasReplayedForbiddenCommand;
+        return server.environment().machine().isSimulated()
+                && !server.settings().server().version().has(Difference.AOF_REPLAY_IGNORES_ACL)
+                && Permissions.check(server.authenticator().users().defaultUser(), command, request)
+                        != null;
     }
 
     /// Tracks the keys that a command read, for client-side caching. For a script, these are the

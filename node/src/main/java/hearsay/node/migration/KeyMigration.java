@@ -15,18 +15,17 @@ import org.jspecify.annotations.Nullable;
 /// A MIGRATE in progress. All keys are pipelined to the target, which acknowledges each one.
 ///
 /// ```
-/// link reused or opened ──→ (AUTH and SELECT answered) ──→ RESTOREs answered ──→ done
-///          ↑                          │                          │
-///          └────── one retry if the link breaks before a key is answered ────┘
+/// link reused or opened ──→ AUTH, SELECT and RESTOREs sent ──→ all answered ──→ done
+///          ↑                              │
+///          └── one retry if the link breaks before a key is answered
 /// ```
 ///
 /// Keys that the target accepted are deleted locally after the last reply. If the link breaks or
 /// times out, unacknowledged keys are kept. The target may have them too; repeating MIGRATE with
 /// REPLACE resolves the duplicate.
 ///
-/// Unlike Redis, we wait for the reply to SELECT: if it failed, the pipelined keys would be
-/// restored into the wrong database, where no client would look for them. A cached link remembers
-/// its selected database, so the extra round trip is normally needed only on a new link.
+/// As in Redis, the keys do not wait for the reply to SELECT. If that fails, the target restores
+/// them into the database that was selected before, and the source keeps them.
 ///
 /// Source: Redis documentation of MIGRATE.
 final class KeyMigration {
@@ -37,13 +36,6 @@ final class KeyMigration {
     private static final String CONNECT_ERROR = "IOERR error or timeout connecting to the client";
     private static final String WRITE_ERROR = "IOERR error or timeout writing to target instance";
     private static final String READ_ERROR = "IOERR error or timeout reading to target instance";
-
-    private enum Phase {
-        CONNECTING,
-        /// Only AUTH and SELECT have been sent.
-        SELECTING,
-        RESTORING
-    }
 
     /// Setup commands whose replies precede those for the keys, in this order.
     private enum SetupCommand {
@@ -68,7 +60,7 @@ final class KeyMigration {
     private final List<Entry> entries;
     private final MigrationCallback callback;
 
-    private Phase phase = Phase.CONNECTING;
+    private boolean isConnecting;
     private @Nullable TargetLink link;
     private boolean canRetry = true;
     private long deadlineMillis;
@@ -103,7 +95,7 @@ final class KeyMigration {
 
     void begin() {
         extendDeadline();
-        phase = Phase.CONNECTING;
+        isConnecting = true;
         var cached = links.takeIdle(options.target());
         if (cached != null) {
             link = cached;
@@ -137,13 +129,14 @@ final class KeyMigration {
 
     void onConnected() {
         try {
-            sendSetup();
+            sendRequests();
         } catch (OutOfMemoryError oom) {
             abortOutOfMemory(oom);
         }
     }
 
-    private void sendSetup() {
+    private void sendRequests() {
+        isConnecting = false;
         extendDeadline();
         var target = requireLink();
         var requests = links.requestBuffer();
@@ -159,15 +152,10 @@ final class KeyMigration {
             requests.writeArg(options.database());
             pendingSetup.add(SetupCommand.SELECT);
             target.database = TargetLink.UNKNOWN_DATABASE;
-            phase = Phase.SELECTING;
-        } else {
-            writeRestores(requests);
-            if (sentEntries.isEmpty() && pendingSetup.isEmpty()) {
-                complete();
-                return;
-            }
         }
-        target.send(requests);
+        writeRestores(requests);
+        if (sentEntries.isEmpty() && pendingSetup.isEmpty()) complete();
+        else target.send(requests);
     }
 
     private void writeAuth(RequestBuffer requests) {
@@ -181,7 +169,6 @@ final class KeyMigration {
     }
 
     private void writeRestores(RequestBuffer requests) {
-        phase = Phase.RESTORING;
         sentEntries.clear();
         var payload = new DumpPayload(RdbWriter.Options.of(settings));
         var command = settings.cluster().enabled() ? "RESTORE-ASKING" : "RESTORE";
@@ -228,7 +215,7 @@ final class KeyMigration {
             } else if (setupCommand == SetupCommand.SELECT) {
                 requireLink().database = options.database();
             }
-            if (pendingSetup.isEmpty()) onSetupComplete();
+            if (pendingSetup.isEmpty() && sentEntries.isEmpty()) complete();
             return;
         }
         var entry = sentEntries.get(answeredCount++);
@@ -238,24 +225,6 @@ final class KeyMigration {
             acceptedEntries.add(entry);
         }
         if (answeredCount == sentEntries.size()) complete();
-    }
-
-    private void onSetupComplete() {
-        if (phase == Phase.SELECTING) {
-            if (error != null) {
-                complete();
-                return;
-            }
-            try {
-                var requests = links.requestBuffer();
-                writeRestores(requests);
-                if (!sentEntries.isEmpty()) requireLink().send(requests);
-            } catch (OutOfMemoryError oom) {
-                abortOutOfMemory(oom);
-                return;
-            }
-        }
-        if (sentEntries.isEmpty()) complete();
     }
 
     /// Aborts the migration when there is no memory to serialize the keys. The keys are kept.
@@ -287,7 +256,7 @@ final class KeyMigration {
         if (remaining < unsentBytes) extendDeadline();
         unsentBytes = remaining;
         if (nowMillis < deadlineMillis) return;
-        if (phase == Phase.CONNECTING) {
+        if (isConnecting) {
             requireLink().close();
             fail(CONNECT_ERROR);
             return;

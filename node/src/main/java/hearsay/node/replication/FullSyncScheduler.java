@@ -36,25 +36,20 @@ final class FullSyncScheduler {
     private final Replicas replicas;
     private final Supplier<SnapshotFiles> files;
     private final IntSupplier streamDatabase;
-    private final Runnable onStart;
     private final List<FullSync> syncs = new ArrayList<>();
 
     /// @param streamDatabase supplies the database selected for the stream's next command
-    /// @param onStart called once a snapshot's point in time is fixed; the next write to the stream
-    ///   directly follows the snapshot
     FullSyncScheduler(
             Server server,
             Functions functions,
             Replicas replicas,
             Supplier<SnapshotFiles> files,
-            IntSupplier streamDatabase,
-            Runnable onStart) {
+            IntSupplier streamDatabase) {
         this.server = server;
         this.functions = functions;
         this.replicas = replicas;
         this.files = files;
         this.streamDatabase = streamDatabase;
-        this.onStart = onStart;
     }
 
     private ReplicationSettings settings() {
@@ -186,7 +181,7 @@ final class FullSyncScheduler {
     private void startDisklessSync(List<Replica> waitingReplicas) {
         var options = RdbWriter.Options.of(server.settings());
         if (needsOldRdb(waitingReplicas.getFirst()))
-            options = new RdbWriter.Options(options.compression(), true, ServerVersion.VALKEY_8_1);
+            options = new RdbWriter.Options(options.compression(), true, ServerVersion.VALKEY_8_1_7);
         var sync =
                 new FullSync(
                         waitingReplicas,
@@ -225,7 +220,6 @@ final class FullSyncScheduler {
                 .notice(
                         "Background RDB transfer started by pid "
                                 + server.environment().machine().processId());
-        onStart.run();
     }
 
     /// Tells a replica's second connection where the stream for its main connection begins.
@@ -311,7 +305,6 @@ final class FullSyncScheduler {
         files.get().save(succeeded -> onSaved(save, succeeded));
         stream.resetSelectedDatabase();
         for (var replica : waitingReplicas) attachToSave(replica, save);
-        onStart.run();
     }
 
     private void onSaved(SharedSave save, boolean succeeded) {

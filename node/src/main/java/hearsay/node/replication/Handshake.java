@@ -89,8 +89,6 @@ final class Handshake {
         PSYNC
     }
 
-    /// The capability announced by a replica that supports [SetSlotReplication].
-    static final String SETSLOT_CAPABILITY = "setslot";
 
     static final String DUAL_CHANNEL_CAPABILITY = "dual-channel";
 
@@ -164,8 +162,6 @@ final class Handshake {
         expectedReplies.add(Step.CAPABILITIES);
         var version = parameters.version();
         var capabilities = new ArrayList<>(List.of("REPLCONF", "capa", "eof", "capa", "psync2"));
-        if (version.has(Difference.SETSLOT_REACHES_REPLICAS))
-            capabilities.addAll(List.of("capa", SETSLOT_CAPABILITY));
         if (parameters.dualChannel()) capabilities.addAll(List.of("capa", DUAL_CHANNEL_CAPABILITY));
         if (parameters.syncBufferLimit() > 0)
             capabilities.addAll(

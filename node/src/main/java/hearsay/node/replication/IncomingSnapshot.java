@@ -42,6 +42,7 @@ final class IncomingSnapshot {
     private final Log log;
     private final String id;
     private final long offset;
+    private final boolean isSimulated;
     private final SnapshotFiles.Listener listener;
     private final Runnable keepAlive;
     private final SnapshotPreamble preamble = new SnapshotPreamble();
@@ -72,6 +73,7 @@ final class IncomingSnapshot {
             Log log,
             String id,
             long offset,
+            boolean isSimulated,
             SnapshotFiles.Listener listener,
             Runnable keepAlive) {
         this.keepAlive = keepAlive;
@@ -82,6 +84,7 @@ final class IncomingSnapshot {
         this.log = log;
         this.id = id;
         this.offset = offset;
+        this.isSimulated = isSimulated;
         this.listener = listener;
     }
 
@@ -285,10 +288,10 @@ final class IncomingSnapshot {
                 });
     }
 
-    /// Only an exact version imitates the loss of the old data when the file cannot be stored.
+    /// Only a simulated node imitates the loss of the old data when the file cannot be stored.
     private boolean flushesBeforeStoring() {
         var version = settings.server().version();
-        return version.isExact() && !version.has(Difference.SNAPSHOT_IS_STORED_BEFORE_FLUSH);
+        return isSimulated && !version.has(Difference.SNAPSHOT_IS_STORED_BEFORE_FLUSH);
     }
 
     // ---- Diskless loading. ----

@@ -114,7 +114,7 @@ final class ReplicaProtocol {
                 server.settings().server().version(),
                 replicas.ownNodeId(),
                 replicationSettings.dualChannel(),
-                SyncBuffer.announcedLimit(server.settings(), replicas.declaredWrites()));
+                SyncBuffer.announcedLimit(server.settings()));
     }
 
     /// Returns the snapshot being received, or null.
@@ -231,11 +231,6 @@ final class ReplicaProtocol {
     }
 
     private IncomingSnapshot newSnapshot(String id, long offset) {
-        // A real server keeps its position until the data is replaced. The versions that are not
-        // exact
-        // give it up here, because the released histories of scenarios depend on that.
-        if (!server.settings().server().version().isExact())
-            replacement.discardPosition(server.log());
         return new IncomingSnapshot(
                 replacement,
                 server.conditions(),
@@ -244,6 +239,7 @@ final class ReplicaProtocol {
                 server.log(),
                 id,
                 offset,
+                server.environment().machine().isSimulated(),
                 new SnapshotLoadListener(),
                 () -> send(new byte[] {'\n'}));
     }

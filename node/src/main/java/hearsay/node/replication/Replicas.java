@@ -33,10 +33,6 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
 
         /// Called when the number of good replicas may have changed.
         void onGoodCountChanged();
-
-        /// Called when a replica joins at the current stream position. It has the dataset, but not
-        /// the state of slot migrations.
-        void onReplicaJoined();
     }
 
     private static final Arguments PING = Arguments.of("PING");
@@ -61,8 +57,6 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
     private Supplier<String> openSlots = () -> "";
     private int goodCount;
 
-    /// Whether the most recently attached replica supports [SetSlotReplication].
-    private boolean lastSupportsSetSlot;
 
     private boolean acksRequested;
     private boolean hasUnsentData;
@@ -94,7 +88,7 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
         stream = new ReplicationStream(server.environment().random(), server.settings(), this);
         syncs =
                 new FullSyncScheduler(
-                        server, functions, this, files, streamDatabase, listener::onReplicaJoined);
+                        server, functions, this, files, streamDatabase);
         noReplicasSinceMillis = server.nowMillis();
     }
 
@@ -169,13 +163,6 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
                 || !server.settings().server().version().has(Difference.SETSLOT_WAITS_FOR_REPLICAS);
     }
 
-    /// Returns whether all replicas support [SetSlotReplication] or, if there are none, whether the
-    /// last one did.
-    boolean allSupportSetSlot() {
-        for (var replica : attached) if (!replica.supportsSetSlot) return false;
-        return !attached.isEmpty() || lastSupportsSetSlot;
-    }
-
     /// Returns the number of replicas whose AOF has reached this offset.
     public int countAofAcknowledged(long offset) {
         int count = 0;
@@ -227,7 +214,7 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
         of(session).announcedAddress = address;
     }
 
-    /// @param capability `eof`, `psync2`, `dual-channel`, [Handshake#SETSLOT_CAPABILITY] or that of
+    /// @param capability `eof`, `psync2`, `dual-channel` or that of
     ///   a [SyncBuffer]; others are meant for future versions and are ignored
     public void addCapability(Session session, String capability) {
         if (capability.equalsIgnoreCase("eof")) of(session).supportsEof = true;
@@ -237,16 +224,12 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
         if (SyncBuffer.hasRdbChannel(server.settings()))
             SyncBuffer.parseCapability(capability)
                     .ifPresent(limit -> of(session).syncBufferLimit = limit);
-        if (capability.equalsIgnoreCase(Handshake.SETSLOT_CAPABILITY)
-                && server.settings().server().version().has(Difference.SETSLOT_REACHES_REPLICAS)) {
-            of(session).supportsSetSlot = true;
-        }
     }
 
     /// Records the version that a replica sent with `REPLCONF version`.
     public void setMajorVersion(Session session, int major) {
         of(session).supportsSetSlot = major >= FIRST_VALKEY_WITH_SETSLOT;
-        of(session).readsValkeyRdb = major >= ServerVersion.VALKEY_9_0.release().major();
+        of(session).readsValkeyRdb = major >= ServerVersion.VALKEY_9_0_3.release().major();
     }
 
     public void setSnapshotOnly(Session session, boolean snapshotOnly) {
@@ -349,7 +332,6 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
         replica.declaredSent = declaredWrites.total() - declaredWrites.bytesAfter(offset - 1);
         hasUnsentData = true;
         updateGoodCount();
-        listener.onReplicaJoined();
     }
 
     /// Adds a replica that needs a full sync.
@@ -364,7 +346,6 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
         replica.session.kind(Session.Kind.REPLICA);
         server.limits().apply(replica.session);
         attached.add(replica);
-        lastSupportsSetSlot = replica.supportsSetSlot;
     }
 
     void onDisconnected(Session session) {

@@ -116,7 +116,6 @@ public final class Replication implements TurnComponent.Sending {
     /// Attaches the cluster membership, which must be notified when the data is replaced.
     public void attach(Membership newMembership) {
         membership = newMembership;
-        setSlotReplication.attach(newMembership);
         replicas.setOwnNodeId(() -> newMembership.member().myId().hex());
         replicas.setOpenSlots(() -> newMembership.member().openSlotsForSnapshot());
         replacement.attach(newMembership);
@@ -398,7 +397,6 @@ public final class Replication implements TurnComponent.Sending {
 
     @Override
     public void endTurn() {
-        setSlotReplication.resendIfPending();
         failover.checkProgress();
         turnEndOffset = stream.offset();
         replicas.endTurn();
@@ -510,11 +508,6 @@ public final class Replication implements TurnComponent.Sending {
         @Override
         public void onGoodCountChanged() {
             role.updateConditions();
-        }
-
-        @Override
-        public void onReplicaJoined() {
-            setSlotReplication.resendOpenSlots();
         }
     }
 

@@ -19,8 +19,6 @@ final class SyncBuffer {
 
     private static final String CAPABILITY = "sync-buffer=";
 
-    private static final long DEFAULT_LIMIT = 256 << 20;
-
     private SyncBuffer() {}
 
     static boolean hasRdbChannel(Settings settings) {
@@ -35,12 +33,9 @@ final class SyncBuffer {
         return limit <= 0 ? Long.MAX_VALUE : limit;
     }
 
-    /// Returns the limit for the handshake, or 0 for none. The handshake is part of a run's hash,
-    /// so it stays as released if no buffer can fill: simulated clients do not reach the default
-    /// limit.
-    static long announcedLimit(Settings settings, DeclaredWrites writes) {
-        boolean mayFill = writes.bytesPerSecond() > 0 || limit(settings) != DEFAULT_LIMIT;
-        return hasRdbChannel(settings) && mayFill ? limit(settings) : 0;
+    /// Returns the limit for the handshake, or 0 for none.
+    static long announcedLimit(Settings settings) {
+        return hasRdbChannel(settings) ? limit(settings) : 0;
     }
 
     static String capability(long limit) {

@@ -28,6 +28,7 @@ final class DataLoader {
     private final AppendOnlyFile appendOnly;
     private final BackgroundDiskTasks background;
     private @Nullable IncrementalLoad activeLoad;
+    private boolean readsAof;
     private long loadedKeyCount;
     private long expiredKeyCount;
 
@@ -72,7 +73,12 @@ final class DataLoader {
     boolean begin() throws IOException {
         replication.begin();
         appendOnly.find();
-        var sources = isAppendOnly() ? appendOnly.sources() : snapshotSources();
+        var sources = isAppendOnly() ? appendOnly.sources() : List.<IncrementalLoad.Source>of();
+        readsAof = !sources.isEmpty();
+        // Redis ignores its snapshot even if it has no AOF yet, and so starts empty. Only a
+        // simulated node imitates that loss.
+        boolean ignoresSnapshot = isAppendOnly() && server.environment().machine().isSimulated();
+        if (!readsAof && !ignoresSnapshot) sources = snapshotSources();
         if (sources.isEmpty()) return false;
         var load = new IncrementalLoad(server, functions, sources, content(), background);
         load.setExpiredKeyListener(this::onExpired);
@@ -83,8 +89,7 @@ final class DataLoader {
     }
 
     private IncrementalLoad.Content content() {
-        return isAppendOnly()
-                ? IncrementalLoad.Content.APPEND_ONLY
+        return readsAof ? IncrementalLoad.Content.APPEND_ONLY
                 : IncrementalLoad.Content.SNAPSHOT;
     }
 
@@ -119,7 +124,7 @@ final class DataLoader {
             throw e;
         }
         activeLoad = null;
-        load.logLoadTime(isAppendOnly() ? "append only file" : "disk", load.startMillis());
+        load.logLoadTime(readsAof ? "append only file" : "disk", load.startMillis());
         recordKeyCounts(load);
         server.conditions().set(Condition.LOADING, false);
         server.keyspaces().expiry(ExpiryMode.REMOVE);
@@ -151,7 +156,7 @@ final class DataLoader {
 
     /// Resumes replication from the replication ID and offset stored in the snapshot.
     private void resumeReplication(@Nullable LoadedData data) {
-        if (hasResumed || data == null || isAppendOnly()) return;
+        if (hasResumed || data == null || readsAof) return;
         if (data.replicationId().isEmpty()) return;
         hasResumed = true;
         replication.resume(data.replicationId(), data.replicationOffset(), data.streamDatabase());

@@ -1,5 +1,6 @@
 package hearsay.node.version;
 
+import java.util.Map;
 import hearsay.gossip.version.Difference;
 import hearsay.gossip.version.Release;
 import java.util.Collections;
@@ -17,28 +18,19 @@ import java.util.stream.Stream;
 /// the RDB version. A version is offered only if we support everything that tools send to it
 /// automatically.
 ///
-/// A name with three numbers is *exact*: it behaves like that release, bugs included. A name with
-/// two is a *release line*. It behaves like one release of that line, with
-/// [Difference#IMPROVEMENTS] added for Redis.
+/// Each one behaves like that release, bugs included. A name with two numbers, such as `redis-7.2`,
+/// means the newest release of that line.
 public enum ServerVersion {
     // spotless:off
-    REDIS_7_2    ("redis-7.2",    Release.redis("7.2.6"),  10),
-    REDIS_7_4    ("redis-7.4",    Release.redis("7.4.7"),  12),
-    REDIS_8_4    ("redis-8.4",    Release.redis("8.4.0"),  12),
-    VALKEY_8_0   ("valkey-8.0",   Release.valkey("8.0.1"), 11),
-    VALKEY_8_1   ("valkey-8.1",   Release.valkey("8.1.7"), 11),
-    VALKEY_9_0   ("valkey-9.0",   Release.valkey("9.0.3"), 80),
-    VALKEY_9_1   ("valkey-9.1",   Release.valkey("9.1.0"), 80),
-
-    // Exact versions, each verified against the real server or its source code.
-    REDIS_7_2_6  ("redis-7.2.6",  Release.redis("7.2.6"),  11),
-    REDIS_7_2_11 ("redis-7.2.11", Release.redis("7.2.11"), 11),
-    REDIS_7_4_7  ("redis-7.4.7",  Release.redis("7.4.7"),  12),
-    VALKEY_8_0_1 ("valkey-8.0.1", Release.valkey("8.0.1"), 11),
-    VALKEY_8_0_9 ("valkey-8.0.9", Release.valkey("8.0.9"), 11),
-    VALKEY_8_1_7 ("valkey-8.1.7", Release.valkey("8.1.7"), 11),
-    VALKEY_9_0_3 ("valkey-9.0.3", Release.valkey("9.0.3"), 80),
-    VALKEY_9_1_0 ("valkey-9.1.0", Release.valkey("9.1.0"), 80);
+    REDIS_7_2_6  (Release.redis("7.2.6"),  11),
+    REDIS_7_2_11 (Release.redis("7.2.11"), 11),
+    REDIS_7_4_7  (Release.redis("7.4.7"),  12),
+    REDIS_8_4_0  (Release.redis("8.4.0"),  12),
+    VALKEY_8_0_1 (Release.valkey("8.0.1"), 11),
+    VALKEY_8_0_9 (Release.valkey("8.0.9"), 11),
+    VALKEY_8_1_7 (Release.valkey("8.1.7"), 11),
+    VALKEY_9_0_3 (Release.valkey("9.0.3"), 80),
+    VALKEY_9_1_0 (Release.valkey("9.1.0"), 80);
     // spotless:on
 
     /// The Redis version that Valkey reports for compatibility: the last one before the fork.
@@ -50,7 +42,7 @@ public enum ServerVersion {
     private static final int FIRST_VALKEY_RDB = 80;
 
     /// The version emulated by default.
-    public static final ServerVersion DEFAULT = REDIS_7_2;
+    public static final ServerVersion DEFAULT = REDIS_7_2_11;
 
     private final String id;
     private final Release release;
@@ -59,48 +51,28 @@ public enum ServerVersion {
     @SuppressWarnings("ImmutableEnumChecker") // The set is unmodifiable.
     private final Set<Difference> differences;
 
-    ServerVersion(String id, Release release, int rdbVersion) {
-        this.id = id;
+    ServerVersion(Release release, int rdbVersion) {
         this.release = release;
         this.rdbVersion = rdbVersion;
-        var all = EnumSet.noneOf(Difference.class);
-        all.addAll(Difference.of(release));
-        if (!release.isValkey() && !isExact()) all.addAll(Difference.IMPROVEMENTS);
-        differences = Collections.unmodifiableSet(all);
+        id = serverName() + "-" + release.number();
+        differences = Difference.of(release);
     }
 
-    /// Returns the versions that are not exact, oldest first within each product.
+    /// Returns the newest version of each release line, oldest first within each product.
     public static List<ServerVersion> lines() {
-        return Stream.of(values()).filter(version -> !version.isExact()).toList();
+        return Stream.of(values()).filter(version -> version.line() == version).toList();
     }
 
-    public boolean isExact() {
-        return id.endsWith("-" + release.number());
-    }
-
-    /// Returns the line of this version: `redis-7.2` for `redis-7.2.11`.
+    /// Returns the newest version of this release line.
     public ServerVersion line() {
-        if (!isExact()) return this;
-        return lines().stream()
-                .filter(line -> line.release.isSameLine(release))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    /// Returns the version that behaves like a real server of this name. For a Redis line, that is
-    /// its newest exact version, if it has one. Any other version already behaves like a real
-    /// server.
-    public ServerVersion withoutImprovements() {
-        if (isExact() || isValkey()) return this;
         return Stream.of(values())
-                .filter(version -> version.line() == this)
-                .reduce((_, newer) -> newer)
-                .orElseThrow();
+                .filter(version -> version.release.isSameLine(release))
+                .reduce(this, (_, newer) -> newer);
     }
 
-    /// Returns whether this version has a difference that its real server lacks.
-    public boolean isImprovedBy(Difference difference) {
-        return has(difference) && !Difference.of(release).contains(difference);
+    /// Returns the name of the release line, such as `valkey-9.0`.
+    public String lineId() {
+        return id.substring(0, id.lastIndexOf('.'));
     }
 
     public boolean has(Difference difference) {
@@ -115,7 +87,7 @@ public enum ServerVersion {
         return release;
     }
 
-    /// Returns the value of the directive, such as `valkey-9.0`.
+    /// Returns the value of the directive, such as `valkey-9.0.3`.
     public String id() {
         return id;
     }
@@ -130,8 +102,7 @@ public enum ServerVersion {
         return isValkey() ? VALKEY_REDIS_VERSION : number();
     }
 
-    /// Returns the RDB version written. For `redis-7.2` it is that of 7.0, which is equivalent here
-    /// and more widely readable.
+    /// Returns the RDB version written.
     public int rdbVersion() {
         return rdbVersion;
     }
@@ -157,7 +128,7 @@ public enum ServerVersion {
     public static String versionsThatRead(int rdbVersion) {
         return lines().stream()
                 .filter(version -> version.canReadRdb(rdbVersion))
-                .map(ServerVersion::id)
+                .map(ServerVersion::lineId)
                 .collect(Collectors.joining(", "));
     }
 
@@ -182,15 +153,25 @@ public enum ServerVersion {
         return isValkey() ? "Valkey" : "Redis";
     }
 
-    /// Returns the version with this name (case-insensitive).
+    /// Returns the version with this name, or the newest of the line with it (case-insensitive).
     public static Optional<ServerVersion> fromId(String id) {
         var lower = id.toLowerCase(Locale.ROOT);
-        return Stream.of(values()).filter(version -> version.id.equals(lower)).findFirst();
+        return Stream.of(values())
+                .filter(version -> version.id.equals(lower) || version.lineId().equals(lower))
+                .reduce((_, newer) -> newer);
     }
 
-    /// Returns all version names, the default first.
+    /// Returns the names of all lines, and then those of all releases.
     public static List<String> ids() {
-        return Stream.of(values()).map(ServerVersion::id).toList();
+        return Stream.concat(
+                        lines().stream().map(ServerVersion::lineId),
+                        Stream.of(values()).map(ServerVersion::id))
+                .toList();
+    }
+
+    /// Returns the name of each line, with the name of the release that it means.
+    public static Map<String, String> idsByLine() {
+        return lines().stream().collect(Collectors.toMap(ServerVersion::lineId, ServerVersion::id));
     }
 
     @Override

@@ -50,7 +50,7 @@ public final class Since {
                                 .filter(version -> version.isValkey() == valkey)
                                 .filter(this::isSupportedBy)
                                 .limit(1))
-                .map(ServerVersion::id)
+                .map(ServerVersion::lineId)
                 .collect(Collectors.joining(" or "));
     }
 }

@@ -18,12 +18,12 @@ final class NewerCommands {
     /// The server release that was queried for each version's replies.
     private static final Map<ServerVersion, String> REFERENCE_RELEASES =
             Map.of(
-                    ServerVersion.REDIS_7_2, "7.2.8",
-                    ServerVersion.REDIS_7_4, "7.4.7",
-                    ServerVersion.REDIS_8_4, "8.6.2",
-                    ServerVersion.VALKEY_8_0, "8.0.1",
-                    ServerVersion.VALKEY_9_0, "9.0.3",
-                    ServerVersion.VALKEY_9_1, "9.1.0");
+                    ServerVersion.REDIS_7_2_11, "7.2.8",
+                    ServerVersion.REDIS_7_4_7, "7.4.7",
+                    ServerVersion.REDIS_8_4_0, "8.6.2",
+                    ServerVersion.VALKEY_8_0_9, "8.0.1",
+                    ServerVersion.VALKEY_9_0_3, "9.0.3",
+                    ServerVersion.VALKEY_9_1_0, "9.1.0");
 
     /// Internal commands that redis-servers and valkey-servers send to each other.
     private static final Set<String> INTERNAL_COMMANDS = Set.of("CLUSTER SYNCSLOTS", "TRIMSLOTS");

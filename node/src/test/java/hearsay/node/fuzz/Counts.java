@@ -34,7 +34,7 @@ final class Counts {
     @Nullable Mismatch findMismatch(int requestIndex) {
         var excluded = new HashSet<>(servers.outOfBandCommands());
         // Valkey 9.1 counts a CONFIG GET that it calls itself during DEBUG RELOAD.
-        if (servers.version().line() == ServerVersion.VALKEY_9_1) excluded.add("config|get");
+        if (servers.version().line() == ServerVersion.VALKEY_9_1_0) excluded.add("config|get");
         for (var section : List.of("commandstats", "errorstats")) {
             var args = new String[] {"INFO", section};
             var actual = normalizeStats(servers.queryNode(args), excluded);

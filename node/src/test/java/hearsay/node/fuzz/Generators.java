@@ -1,9 +1,9 @@
 package hearsay.node.fuzz;
 
-import static hearsay.node.version.ServerVersion.REDIS_7_4;
-import static hearsay.node.version.ServerVersion.REDIS_8_4;
-import static hearsay.node.version.ServerVersion.VALKEY_9_0;
-import static hearsay.node.version.ServerVersion.VALKEY_9_1;
+import static hearsay.node.version.ServerVersion.REDIS_7_4_7;
+import static hearsay.node.version.ServerVersion.REDIS_8_4_0;
+import static hearsay.node.version.ServerVersion.VALKEY_9_0_3;
+import static hearsay.node.version.ServerVersion.VALKEY_9_1_0;
 
 import hearsay.node.DifferentialTranscript;
 import hearsay.node.fuzz.lua.BitGenerator;
@@ -51,7 +51,7 @@ final class Generators {
 
     /// Generators for expired hash fields, one per version with field TTLs.
     static final List<Generator> EXPIRED_FIELDS =
-            Stream.of(REDIS_7_4, REDIS_8_4, VALKEY_9_0, VALKEY_9_1)
+            Stream.of(REDIS_7_4_7, REDIS_8_4_0, VALKEY_9_0_3, VALKEY_9_1_0)
                     .<Generator>map(ExpiredFieldsGenerator::new)
                     .toList();
 

@@ -1,7 +1,7 @@
 package hearsay.node.fuzz;
 
 import static hearsay.node.version.ServerVersion.REDIS_7_4_7;
-import static hearsay.node.version.ServerVersion.REDIS_8_4;
+import static hearsay.node.version.ServerVersion.REDIS_8_4_0;
 import static hearsay.node.version.ServerVersion.VALKEY_8_0_1;
 import static hearsay.node.version.ServerVersion.VALKEY_9_0_3;
 import static hearsay.node.version.ServerVersion.VALKEY_9_1_0;
@@ -45,7 +45,7 @@ class NewerVersionsFuzzIT {
     }
 
     static Stream<Arguments> oldCommands() {
-        return Stream.of(REDIS_7_4_7, REDIS_8_4, VALKEY_8_0_1, VALKEY_9_0_3, VALKEY_9_1_0)
+        return Stream.of(REDIS_7_4_7, REDIS_8_4_0, VALKEY_8_0_1, VALKEY_9_0_3, VALKEY_9_1_0)
                 .flatMap(version ->
                         Generators.selected()
                                 .map(Generator::name)

@@ -44,7 +44,7 @@ record VersionedGenerator(Generator commands, ServerVersion version) implements 
                 new KnownDifference(
                         "Redis 8.6, the stand-in for 8.4, reports on idempotent producers",
                         (args, actual, expected) ->
-                                version == ServerVersion.REDIS_8_4
+                                version == ServerVersion.REDIS_8_4_0
                                         && args[0].equalsIgnoreCase("XINFO")
                                         && equalsWithoutIdempotence(args, actual, expected)));
         differences.add(
@@ -68,8 +68,8 @@ record VersionedGenerator(Generator commands, ServerVersion version) implements 
     private String maskStringEncoding(String reply) {
         String encodings =
                 switch (version.line()) {
-                    case REDIS_8_4, VALKEY_8_1, VALKEY_9_0 -> "embstr|raw";
-                    case VALKEY_9_1 -> "embstr|raw|int";
+                    case REDIS_8_4_0, VALKEY_8_1_7, VALKEY_9_0_3 -> "embstr|raw";
+                    case VALKEY_9_1_0 -> "embstr|raw|int";
                     default -> "embstr";
                 };
         return reply.replaceAll("\\$\\d\r\n(" + encodings + ")\r\n", "(string)");

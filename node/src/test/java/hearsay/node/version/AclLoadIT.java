@@ -67,7 +67,7 @@ class AclLoadIT {
     @ParameterizedTest
     @EnumSource(
             names = {
-                "REDIS_7_2_11", "REDIS_7_4_7", "REDIS_8_4",
+                "REDIS_7_2_11", "REDIS_7_4_7", "REDIS_8_4_0",
                 "VALKEY_8_0_1", "VALKEY_9_0_3", "VALKEY_9_1_0"
             })
     void disconnects_the_same_clients_as_the_real_server(ServerVersion version) throws Exception {

@@ -198,16 +198,16 @@ class HearsayVersionTest {
 
     @Test
     void rdb_magic_and_readable_formats_depend_on_version() {
-        assertThat(ServerVersion.REDIS_7_2.rdbMagic()).isEqualTo("REDIS0010");
-        assertThat(ServerVersion.REDIS_7_4.rdbMagic()).isEqualTo("REDIS0012");
-        assertThat(ServerVersion.VALKEY_9_0.rdbMagic()).isEqualTo("VALKEY080");
+        assertThat(ServerVersion.REDIS_7_2_11.rdbMagic()).isEqualTo("REDIS0010");
+        assertThat(ServerVersion.REDIS_7_4_7.rdbMagic()).isEqualTo("REDIS0012");
+        assertThat(ServerVersion.VALKEY_9_0_3.rdbMagic()).isEqualTo("VALKEY080");
         for (var version : ServerVersion.values()) {
             assertThat(version.canReadRdb(11)).isTrue();
             assertThat(version.canReadRdb(version.rdbVersion())).isTrue();
         }
-        assertThat(ServerVersion.REDIS_7_2.canReadRdb(12)).isFalse();
-        assertThat(ServerVersion.VALKEY_8_0.canReadRdb(12)).isFalse();
-        assertThat(ServerVersion.VALKEY_9_0.canReadRdb(12)).isFalse();
-        assertThat(ServerVersion.REDIS_8_4.canReadRdb(80)).isFalse();
+        assertThat(ServerVersion.REDIS_7_2_11.canReadRdb(12)).isFalse();
+        assertThat(ServerVersion.VALKEY_8_0_9.canReadRdb(12)).isFalse();
+        assertThat(ServerVersion.VALKEY_9_0_3.canReadRdb(12)).isFalse();
+        assertThat(ServerVersion.REDIS_8_4_0.canReadRdb(80)).isFalse();
     }
 }

@@ -40,21 +40,21 @@ class ServerVersionTest {
                     .as(version.id())
                     .isEqualTo(version.id().matches("redis-\\d\\.\\d"));
         }
-        assertThat(ServerVersion.REDIS_7_2.withoutImprovements())
+        assertThat(ServerVersion.REDIS_7_2_11.withoutImprovements())
                 .isEqualTo(ServerVersion.REDIS_7_2_11);
     }
 
     @Test
     void valkey_versions_differ_in_election_rules() {
-        assertThat(ServerVersion.VALKEY_8_0.differences())
+        assertThat(ServerVersion.VALKEY_8_0_9.differences())
                 .doesNotContain(Difference.NO_WAIT_BETWEEN_VOTES);
-        assertThat(ServerVersion.VALKEY_8_1.differences())
+        assertThat(ServerVersion.VALKEY_8_1_7.differences())
                 .contains(Difference.NO_WAIT_BETWEEN_VOTES)
                 .doesNotContain(Difference.ELECTION_DELAY_SCALES);
-        assertThat(ServerVersion.VALKEY_9_0.differences())
+        assertThat(ServerVersion.VALKEY_9_0_3.differences())
                 .contains(Difference.ELECTION_DELAY_SCALES)
                 .doesNotContain(Difference.BEST_REPLICA_DOES_NOT_WAIT);
-        assertThat(ServerVersion.VALKEY_9_1.differences())
+        assertThat(ServerVersion.VALKEY_9_1_0.differences())
                 .contains(Difference.BEST_REPLICA_DOES_NOT_WAIT);
     }
 }

@@ -287,7 +287,7 @@ class VersionSpecificRepliesTest {
                 > EVAL "return redis.call('MULTI')" 0
                 (error) ERR This Valkey command is not allowed from script script: ba922d924f6e7808414359ed93c37767dd0532ce, on @user_script:1.
                 """);
-        assertThat(VersionedError.LOADING.text(ServerVersion.VALKEY_8_0))
+        assertThat(VersionedError.LOADING.text(ServerVersion.VALKEY_8_0_9))
                 .isEqualTo("LOADING Valkey is loading the dataset in memory");
     }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SentinelVersionsTest {
 
     @ParameterizedTest
-    @CsvSource({"REDIS_7_2, false", "VALKEY_8_0, true"})
+    @CsvSource({"REDIS_7_2_11, false", "VALKEY_8_0_9, true"})
     void valkey_uses_the_term_primary_for_master(ServerVersion version, boolean isSupported) {
         var table = SentinelCommands.table(new UnboundSentinelApi(), version, List.of());
         for (var name :
@@ -33,7 +33,7 @@ class SentinelVersionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"VALKEY_8_1, false", "VALKEY_9_0, true"})
+    @CsvSource({"VALKEY_8_1_7, false", "VALKEY_9_0_3, true"})
     void valkey_9_aborts_a_stuck_failover_command(ServerVersion version, boolean expectsAbort) {
         var harness = newHarness(version);
         var stuckNode = harness.nodes.getLast();

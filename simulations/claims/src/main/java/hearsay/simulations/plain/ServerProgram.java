@@ -27,7 +27,7 @@ public record ServerProgram(String program, String release, ServerVersion emulat
         return parse(command, LocalSystem.run(List.of(command, "--version"), ""));
     }
 
-    /// Chooses the exact version if there is one, else the closest one of the same release line,
+    /// Chooses that release if it is modelled, else the newest one of the same release line,
     /// else the default.
     static ServerProgram parse(String program, String versionOutput) {
         Matcher matcher = VERSION.matcher(versionOutput);
@@ -41,6 +41,6 @@ public record ServerProgram(String program, String release, ServerVersion emulat
                 ServerVersion.fromId(release)
                         .or(() -> ServerVersion.fromId(product + matcher.group(3)))
                         .orElse(ServerVersion.DEFAULT);
-        return new ServerProgram(program, release, version.withoutImprovements());
+        return new ServerProgram(program, release, version);
     }
 }

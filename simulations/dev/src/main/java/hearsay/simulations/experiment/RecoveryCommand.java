@@ -300,7 +300,6 @@ final class RecoveryCommand implements Callable<Integer> {
 
     private static ServerVersion parseVersion(String name) {
         return ServerVersion.fromId(name.strip())
-                .map(ServerVersion::withoutImprovements)
                 .orElseThrow(() ->
                         new CommandFailedException(
                                 InvalidScenarioException.EXIT_CODE,

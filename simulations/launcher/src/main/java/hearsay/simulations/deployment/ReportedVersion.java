@@ -58,8 +58,6 @@ public record ReportedVersion(String server, ServerVersion nearest) {
     private static ServerVersion nearest(Release reported) {
         List<ServerVersion> newestFirst =
                 Stream.of(ServerVersion.values())
-                        // The exact versions, and Redis 8.4, which has none.
-                        .filter(version -> version.isExact() || version == ServerVersion.REDIS_8_4)
                         .filter(version -> version.isValkey() == reported.isValkey())
                         .sorted(Comparator.comparing(ServerVersion::release, BY_LINE))
                         .toList()

@@ -60,12 +60,9 @@ final class MultiVersionExperiment {
         var metrics = new ArrayList<WorldMetrics>();
         Map<String, VariantResults> byVersion = new LinkedHashMap<>();
         for (var version : versions) {
-            // The comparison should predict how real servers behave, so it runs without Hearsay's
-            // own improvements.
-            var exactVersion = version.withoutImprovements();
-            out.printf("%s (%s of %s)%n%n", exactVersion, metrics.size() + 1, versions.size());
+            out.printf("%s (%s of %s)%n%n", version, metrics.size() + 1, versions.size());
             out.flush();
-            var world = scenario.world().withDirective("hearsay-version", exactVersion.id());
+            var world = scenario.world().withDirective("hearsay-version", version.id());
             var results =
                     CampaignRun.ofComparison(
                             scenario.withWorld(world),
@@ -73,8 +70,8 @@ final class MultiVersionExperiment {
                             directory.map(parent -> parent.resolve(version.id())),
                             out,
                             err);
-            metrics.add(new WorldMetrics(exactVersion.id(), results.metrics()));
-            byVersion.put(exactVersion.id(), results);
+            metrics.add(new WorldMetrics(version.id(), results.metrics()));
+            byVersion.put(version.id(), results);
             out.println();
         }
         var comparison = new WorldComparison(metrics);

@@ -62,7 +62,6 @@ final class Suspicions {
                 "half the assumed speed",
                 "world.data.snapshot=%smb".formatted(DataRates.DEFAULT.snapshot() / 2 >> 20),
                 "Paste INFO after a BGSAVE, or set world.data.snapshot.");
-        suspicions.planImprovements();
         suspicions.planHeartbeats();
         return suspicions.trials;
     }
@@ -155,21 +154,6 @@ final class Suspicions {
                     runsWith(run -> hasAny(run, doubts), DEFAULT_SEEDS),
                     doubts,
                     advice);
-    }
-
-    private void planImprovements() {
-        List<String> ids = Stream.of(Difference.values()).map(Difference::id).toList();
-        List<Doubt> doubts = find(Kind.MODEL_DIFFERENCE, ids::contains);
-        if (doubts.isEmpty()) return;
-        ServerVersion exact = world.stock().version().withoutImprovements();
-        plan(
-                Trial.Purpose.MODEL,
-                "the exact version, which lacks the improvement "
-                        + String.join(" and ", doubts.stream().map(Doubt::subject).toList()),
-                settingsOf("world.version=" + exact.id()),
-                runsWith(run -> hasAny(run, doubts), Integer.MAX_VALUE),
-                doubts,
-                "Use that version to predict a real server.");
     }
 
     private void planHeartbeats() {

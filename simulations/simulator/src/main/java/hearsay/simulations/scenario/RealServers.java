@@ -30,7 +30,7 @@ public final class RealServers {
 
     /// The values with which the model's own directives ask for nothing that a real server lacks.
     private static final Map<String, String> NEUTRAL_DIRECTIVES =
-            Map.of("hearsay-rules", "redis", "hearsay-separate-elections", "no");
+            Map.of("hearsay-rules", "redis");
 
     private RealServers() {}
 

@@ -91,7 +91,7 @@ public record TestedServer(
         return version.or(() ->
                         ServerVersion.fromId(
                                 scenario.world().directives().getOrDefault(VERSION_DIRECTIVE, "")))
-                .orElse(ServerVersion.DEFAULT.withoutImprovements());
+                .orElse(ServerVersion.DEFAULT);
     }
 
     /// @param label the name under which the answer shows this server

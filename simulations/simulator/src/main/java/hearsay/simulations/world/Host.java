@@ -490,7 +490,7 @@ public final class Host {
 
     /// Returns the differences from a real server that have taken effect in a process of this host.
     Set<Doubt> doubts() {
-        if (process instanceof SimulatedNode node) recordImprovements(node);
+        if (process instanceof SimulatedNode node) recordModelDifferences(node);
         return doubts;
     }
 
@@ -517,7 +517,7 @@ public final class Host {
         doubts.add(doubt);
     }
 
-    void recordImprovements(SimulatedNode node) {
+    void recordModelDifferences(SimulatedNode node) {
         doubts.addAll(node.modelDifferences());
     }
 

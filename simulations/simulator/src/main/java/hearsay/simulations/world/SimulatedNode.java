@@ -56,9 +56,6 @@ import org.jspecify.annotations.Nullable;
 /// pending work stops.
 final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
 
-    private static final String IMPROVEMENT_NOTICE =
-            "The improvement %s of %s took effect; run %s to see what real Redis does. Only the model has this rule: %s";
-
     /// A shorter DEBUG SLEEP is only a slow reply, and not a pause in the event log.
     private static final long MIN_LOGGED_SLEEP_MICROS = 500_000;
 
@@ -335,7 +332,7 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
     public void kill(boolean abruptly) {
         if (!exited && fastPath().writesNodesConfOnExit() && member != null)
             host.disk().putFile(Host.NODES_CONF, member.conf().text().getBytes(UTF_8));
-        host.recordImprovements(this);
+        host.recordModelDifferences(this);
         if (!exited) host.recordFinalLoad(load());
         exited = true;
         host.refusals().onExit();
@@ -365,32 +362,12 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
             sender.accept(new NodeActor.TaskCompleted(server.blockedClients()::releasePaused));
     }
 
-    /// Returns the ways in which this node has acted unlike a real server. The subject of an
-    /// improvement is its ID.
+    /// Returns the ways in which this node has acted unlike a real server.
     List<Doubt> modelDifferences() {
-        if (parts == null) return List.of();
-        var version = parts.server().settings().server().version();
-        List<Doubt> doubts = new ArrayList<>();
-        Set<Difference> applied = EnumSet.noneOf(Difference.class);
-        if (member != null) applied.addAll(member.appliedImprovements());
-        if (parts.server().runner() instanceof Dispatcher dispatcher
-                && dispatcher.hasReplayedForbiddenCommand())
-            applied.add(Difference.AOF_REPLAY_IGNORES_ACL);
-        for (var rule : applied)
-            if (version.isImprovedBy(rule))
-                doubts.add(
-                        Doubt.Kind.MODEL_DIFFERENCE.about(
-                                rule.id(),
-                                IMPROVEMENT_NOTICE.formatted(
-                                        rule.id(),
-                                        version,
-                                        version.withoutImprovements(),
-                                        rule.description())));
-        if (member != null && member.hasSeenReplicaCycle())
-            doubts.add(
-                    Doubt.Kind.MODEL_DIFFERENCE.of(
-                            "Two nodes were replicas of each other. A real server can then loop forever (valkey#651), which the model does not do; check with --server."));
-        return doubts;
+        if (member == null || !member.hasSeenReplicaCycle()) return List.of();
+        return List.of(
+                Doubt.Kind.MODEL_DIFFERENCE.of(
+                        "Two nodes were replicas of each other. A real server can then loop forever (valkey#651), which the model does not do; check with --server."));
     }
 
     @Override

@@ -366,7 +366,7 @@ public final class World implements AutoCloseable {
     private String sentinelDirectives() {
         var parsedLines = new StringBuilder();
         for (String name :
-                List.of("hearsay-version", "hearsay-rules", "hearsay-separate-elections")) {
+                List.of("hearsay-version", "hearsay-rules")) {
             String value = plan.directives().get(name);
             if (value == null) continue;
             // Without its name, a further value would be a directive of its own.

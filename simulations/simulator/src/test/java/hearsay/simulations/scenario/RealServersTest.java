@@ -100,7 +100,7 @@ class RealServersTest {
                 on(ScenarioCatalogue.scenario("rolling-upgrade"), VALKEY, REDIS).world().servers();
 
         assertThat(servers.initial()).containsExactly(Optional.of(REDIS));
-        assertThat(servers.find(ServerVersion.VALKEY_9_0)).contains(VALKEY);
+        assertThat(servers.find(ServerVersion.VALKEY_9_0_3)).contains(VALKEY);
     }
 
     @Test

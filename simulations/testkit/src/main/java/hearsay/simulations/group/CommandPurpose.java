@@ -44,7 +44,7 @@ enum CommandPurpose {
     /// @param name a full name in lower case, such as `client|setinfo`
     static CommandPurpose of(String name) {
         // Only the newer versions put WAIT in the category "blocking".
-        Command command = Commands.table(ServerVersion.VALKEY_9_0).findByFullName(name);
+        Command command = Commands.table(ServerVersion.VALKEY_9_0_3).findByFullName(name);
         if (command == null) command = ALL_VERSIONS.findByFullName(name);
         // The table lacks the commands of modules, and the subcommands of SENTINEL or of later
         // versions.

@@ -164,7 +164,7 @@ final class GossipCommand implements Callable<Integer> {
     private Column runVirtual(HeartbeatMode mode, PrintWriter out)
             throws IOException, InterruptedException {
         var column = new Column("virtual, heartbeats = " + mode);
-        var version = ServerVersion.fromId("redis-7.2").orElseThrow().withoutImprovements();
+        var version = ServerVersion.DEFAULT;
         var plan = plan().withHeartbeats(mode).withDirective("hearsay-version", version.id());
         for (int i = 0; i < options.get(SEEDS); i++) {
             long seed = options.seed() + i;

@@ -184,7 +184,7 @@ public final class ConfigReader {
     private boolean isBeyondParser(String name) {
         return Directives.find(name) == null
                 && !name.startsWith("sentinel")
-                && (!isVersionExact || versions.getFirst() == ServerVersion.REDIS_8_4);
+                && (!isVersionExact || versions.getFirst() == ServerVersion.REDIS_8_4_0);
     }
 
     private boolean hasNewerValue(ConfigLine line) {
@@ -213,7 +213,7 @@ public final class ConfigReader {
                 "%s %s to start with %s (%s): %s. Correct or remove that line."
                         .formatted(
                                 isVersionExact
-                                        ? "a server of " + version.line().id()
+                                        ? "a server of " + version.lineId()
                                         : "the server",
                                 isCertain ? "refuses" : "may refuse",
                                 culprit.tableName(),

@@ -79,7 +79,7 @@ public final class ScenarioWriter {
                 deployment
                         .version()
                         .map(ReportedVersion::nearest)
-                        .orElse(ServerVersion.DEFAULT.withoutImprovements());
+                        .orElse(ServerVersion.DEFAULT);
         directives = new CopiedDirectives(deployment, servers, version);
         worldSection =
                 legend()

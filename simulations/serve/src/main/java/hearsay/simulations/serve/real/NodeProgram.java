@@ -56,8 +56,7 @@ sealed interface NodeProgram {
         public void configure(LaunchPlan plan, TemporaryCluster cluster) {
             plan.jvms(count)
                     .whileStarting(ProxyPreloader::runOnce)
-                    .directive("enable-debug-command", "local")
-                    .directive("hearsay-separate-elections", "yes");
+                    .directive("enable-debug-command", "local");
             if (overAkka) plan.directive("cluster-bus", "akka");
         }
 
