@@ -11,9 +11,7 @@ import hearsay.gossip.version.Difference;
 import hearsay.gossip.view.ClusterView;
 import hearsay.gossip.view.Node;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -48,8 +46,6 @@ final class MemberState {
 
     /// The nodes that were PFAIL at the last tick. Every heartbeat includes them.
     final List<Node> suspects = new ArrayList<>();
-
-
 
     MemberState(
             GossipSettings settings,

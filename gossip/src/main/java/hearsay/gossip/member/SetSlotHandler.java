@@ -25,10 +25,10 @@ import java.util.List;
 /// The target broadcasts the change as soon as it is saved to nodes.conf. If the client pipelines
 /// many commands, one broadcast covers many slots.
 ///
-/// In Valkey, a master first propagates the command to its replicas through the replication stream, so that a
-/// replica promoted during a migration knows the open slots. On a replica the command only changes
-/// the view. Its save may be deferred by a tick, because a restarted replica receives the open
-/// slots again anyway.
+/// In Valkey, a master first propagates the command to its replicas through the replication stream,
+/// so that a replica promoted during a migration knows the open slots. On a replica the command
+/// only changes the view. Its save may be deferred by a tick, because a restarted replica receives
+/// the open slots again anyway.
 ///
 /// Source: Redis Cluster specification, "Live reconfiguration"; for replicas, Valkey 8.
 final class SetSlotHandler {

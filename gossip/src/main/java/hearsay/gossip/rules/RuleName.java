@@ -30,7 +30,8 @@ public enum RuleName {
     /// Replicas do not migrate to a promoted master that has none.
     HEIRS_STAY_ALONE,
 
-    /// A restarted replica has its master's epoch, and keeps it in a takeover if it is the greatest.
+    /// A restarted replica has its master's epoch, and keeps it in a takeover if it is the
+    /// greatest.
     SHARED_EPOCH_SUFFICES,
 
     /// A slot that its owner has given up is still protected by that owner's epoch.

@@ -139,13 +139,6 @@ class ElectionTest {
         assertThat(checkAfterLateVotes()).containsExactly(new Promote(7));
     }
 
-    @Test
-    void votes_that_arrive_while_the_next_election_is_scheduled_are_ignored_if_improved() {
-        election = new Election(new SplittableRandom(1), Rules.of(Difference.IMPROVEMENTS));
-
-        assertThat(checkAfterLateVotes()).isEmpty();
-    }
-
     private List<Effect> checkAfterLateVotes() {
         startElection();
         assertThat(checkAt(5_001)).containsExactly(new AnnounceOffset());

@@ -220,7 +220,8 @@ class RolesByVersionTest {
                                     .getFirst()
                                     .node()
                                     .equals(cluster.replicaOfA.id.hex());
-                });
+                },
+                Difference.CLAIMS_END_IMPORTS);
     }
 
     @Test
@@ -262,25 +263,6 @@ class RolesByVersionTest {
                     cluster.promote(cluster.replicaOfA, 11);
                     return cluster.member.shards().stream()
                             .anyMatch(shard -> shard.slots().equals(cluster.a.slots.ranges()));
-                });
-    }
-
-    @Test
-    void finishing_import_bumps_shared_epoch() {
-        assertOnlyWith(
-                Difference.SHARED_EPOCH_IS_BUMPED,
-                cluster -> {
-                    cluster.becomeVoter();
-                    cluster.member.bumpEpoch(cluster.fixture.now);
-                    long epoch = cluster.member.myConfigEpoch();
-                    cluster.b.send(
-                            new Update(cluster.b.header(0), cluster.a.id, epoch, cluster.a.slots));
-                    cluster.setSlot(0, "importing", cluster.a);
-                    cluster.setSlot(0, "node", cluster.member.myId());
-                    return cluster.member.myConfigEpoch() > epoch
-                            && cluster.member
-                                    .appliedImprovements()
-                                    .contains(Difference.SHARED_EPOCH_IS_BUMPED);
                 });
     }
 

@@ -181,7 +181,8 @@ final class FullSyncScheduler {
     private void startDisklessSync(List<Replica> waitingReplicas) {
         var options = RdbWriter.Options.of(server.settings());
         if (needsOldRdb(waitingReplicas.getFirst()))
-            options = new RdbWriter.Options(options.compression(), true, ServerVersion.VALKEY_8_1_7);
+            options =
+                    new RdbWriter.Options(options.compression(), true, ServerVersion.VALKEY_8_1_7);
         var sync =
                 new FullSync(
                         waitingReplicas,

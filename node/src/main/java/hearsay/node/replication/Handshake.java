@@ -89,7 +89,6 @@ final class Handshake {
         PSYNC
     }
 
-
     static final String DUAL_CHANNEL_CAPABILITY = "dual-channel";
 
     private static final Outcome WAIT = new Outcome.Wait();

@@ -57,7 +57,6 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
     private Supplier<String> openSlots = () -> "";
     private int goodCount;
 
-
     private boolean acksRequested;
     private boolean hasUnsentData;
 
@@ -86,9 +85,7 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
         this.listener = listener;
         declaredWrites = new DeclaredWrites(server.environment().machine().declaredData());
         stream = new ReplicationStream(server.environment().random(), server.settings(), this);
-        syncs =
-                new FullSyncScheduler(
-                        server, functions, this, files, streamDatabase);
+        syncs = new FullSyncScheduler(server, functions, this, files, streamDatabase);
         noReplicasSinceMillis = server.nowMillis();
     }
 
@@ -214,8 +211,8 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
         of(session).announcedAddress = address;
     }
 
-    /// @param capability `eof`, `psync2`, `dual-channel` or that of
-    ///   a [SyncBuffer]; others are meant for future versions and are ignored
+    /// @param capability `eof`, `psync2`, `dual-channel` or that of a [SyncBuffer]; others are
+    ///   meant for future versions and are ignored
     public void addCapability(Session session, String capability) {
         if (capability.equalsIgnoreCase("eof")) of(session).supportsEof = true;
         if (capability.equalsIgnoreCase("psync2")) of(session).supportsPsync2 = true;

@@ -2,7 +2,6 @@ package hearsay.node.replication;
 
 import hearsay.gossip.member.SetSlot;
 import hearsay.gossip.version.Difference;
-import hearsay.node.cluster.Membership;
 import hearsay.node.config.Settings;
 import hearsay.node.resp.Arguments;
 import hearsay.node.server.Blocked;
@@ -12,7 +11,6 @@ import hearsay.node.server.Session;
 import hearsay.node.server.TurnClock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /// Replicates CLUSTER SETSLOT from a master to its replicas.
 ///

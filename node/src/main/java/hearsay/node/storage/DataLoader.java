@@ -89,8 +89,7 @@ final class DataLoader {
     }
 
     private IncrementalLoad.Content content() {
-        return readsAof ? IncrementalLoad.Content.APPEND_ONLY
-                : IncrementalLoad.Content.SNAPSHOT;
+        return readsAof ? IncrementalLoad.Content.APPEND_ONLY : IncrementalLoad.Content.SNAPSHOT;
     }
 
     private List<IncrementalLoad.Source> snapshotSources() {

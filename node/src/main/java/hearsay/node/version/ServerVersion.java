@@ -1,12 +1,10 @@
 package hearsay.node.version;
 
-import java.util.Map;
 import hearsay.gossip.version.Difference;
 import hearsay.gossip.version.Release;
-import java.util.Collections;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,15 +20,16 @@ import java.util.stream.Stream;
 /// means the newest release of that line.
 public enum ServerVersion {
     // spotless:off
-    REDIS_7_2_6  (Release.redis("7.2.6"),  11),
-    REDIS_7_2_11 (Release.redis("7.2.11"), 11),
-    REDIS_7_4_7  (Release.redis("7.4.7"),  12),
-    REDIS_8_4_0  (Release.redis("8.4.0"),  12),
-    VALKEY_8_0_1 (Release.valkey("8.0.1"), 11),
-    VALKEY_8_0_9 (Release.valkey("8.0.9"), 11),
-    VALKEY_8_1_7 (Release.valkey("8.1.7"), 11),
-    VALKEY_9_0_3 (Release.valkey("9.0.3"), 80),
-    VALKEY_9_1_0 (Release.valkey("9.1.0"), 80);
+    REDIS_7_2_6(Release.redis("7.2.6"), 11),
+    REDIS_7_2_11(Release.redis("7.2.11"), 11),
+    REDIS_7_4_7(Release.redis("7.4.7"), 12),
+    REDIS_8_4_0(Release.redis("8.4.0"), 12),
+    VALKEY_8_0_1(Release.valkey("8.0.1"), 11),
+    VALKEY_8_0_9(Release.valkey("8.0.9"), 11),
+    VALKEY_8_1_7(Release.valkey("8.1.7"), 11),
+    VALKEY_9_0_3(Release.valkey("9.0.3"), 80),
+    VALKEY_9_1_0(Release.valkey("9.1.0"), 80);
+
     // spotless:on
 
     /// The Redis version that Valkey reports for compatibility: the last one before the fork.

@@ -15,7 +15,7 @@ class ServerVersionTest {
 
     @ParameterizedTest
     @CsvSource({
-        "redis-7.2, redis_version, 7.2.6",
+        "redis-7.2, redis_version, 7.2.11",
         "redis-7.2.11, redis_version, 7.2.11",
         "valkey-8.1, valkey_version, 8.1.7",
         "valkey-9.1.0, valkey_version, 9.1.0"
@@ -34,14 +34,11 @@ class ServerVersionTest {
     }
 
     @Test
-    void only_redis_minor_versions_enable_hearsay_improvements() {
-        for (var version : ServerVersion.values()) {
-            assertThat(version.isImprovedBy(Difference.SHARED_EPOCH_IS_BUMPED))
-                    .as(version.id())
-                    .isEqualTo(version.id().matches("redis-\\d\\.\\d"));
-        }
-        assertThat(ServerVersion.REDIS_7_2_11.withoutImprovements())
-                .isEqualTo(ServerVersion.REDIS_7_2_11);
+    void name_with_two_numbers_is_the_newest_patch() {
+        assertThat(ServerVersion.fromId("redis-7.2")).contains(ServerVersion.DEFAULT);
+        assertThat(ServerVersion.DEFAULT.id()).isEqualTo("redis-7.2.11");
+        assertThat(ServerVersion.fromId("Valkey-8.0")).contains(ServerVersion.VALKEY_8_0_9);
+        assertThat(ServerVersion.fromId("valkey-8.0.1")).contains(ServerVersion.VALKEY_8_0_1);
     }
 
     @Test

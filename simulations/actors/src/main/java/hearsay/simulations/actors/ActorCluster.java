@@ -18,7 +18,7 @@ public final class ActorCluster extends ActorGroup {
             "cluster-enabled yes\ncluster-node-timeout "
                     + FAILURE_TIMEOUT_MILLIS
                     + "\n"
-                    + CommonDirectives.CLUSTER;
+                    + CommonDirectives.ofCluster(FAILURE_TIMEOUT_MILLIS);
 
     private ActorCluster(ActorTestKit testKit, int size) {
         super(testKit, size);

@@ -27,8 +27,8 @@ public record ServerProgram(String program, String release, ServerVersion emulat
         return parse(command, LocalSystem.run(List.of(command, "--version"), ""));
     }
 
-    /// Chooses that release if it is modelled, else the newest one of the same release line,
-    /// else the default.
+    /// Chooses that release if it is modelled, else the newest one of the same release line, else
+    /// the default.
     static ServerProgram parse(String program, String versionOutput) {
         Matcher matcher = VERSION.matcher(versionOutput);
         if (!matcher.find())

@@ -9,13 +9,10 @@ import hearsay.simulations.group.KitDefaults;
 import hearsay.simulations.junit.ClusterOptions;
 import hearsay.simulations.junit.SentinelOptions;
 import hearsay.simulations.launch.LaunchDefaults;
-import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.testbed.OwnDefaults;
-import hearsay.simulations.world.SettingDoubts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +22,6 @@ class DefaultsReferenceTest {
     private static final List<String> TIMEOUTS =
             List.of(OwnDefaults.NODE_TIMEOUT, OwnDefaults.DOWN_AFTER, OwnDefaults.FAILOVER_TIMEOUT);
 
-    private final OwnDefaults scenarios = ofScenarios("");
     private final OwnDefaults up = LaunchDefaults.withSentinels();
     private final OwnDefaults kit =
             union(
@@ -44,17 +40,11 @@ class DefaultsReferenceTest {
     void the_table_of_defaults_is_current() throws IOException {
         String text =
                 """
-                | setting | stock Redis | scenarios | `up` | test kit |
-                |---|---|---|---|---|
+                | setting | stock Redis | `up` | test kit |
+                |---|---|---|---|
                 %s
 
                 ## Get stock settings
-
-                In a scenario:
-
-                ```text
-                %s
-                ```
 
                 For `up`, with the second line for Sentinels:
 
@@ -71,7 +61,6 @@ class DefaultsReferenceTest {
                 """
                         .formatted(
                                 rows(),
-                                stockWorld(),
                                 restore(up, "--%s %s", " "),
                                 stock(OwnDefaults.DOWN_AFTER),
                                 stock(OwnDefaults.FAILOVER_TIMEOUT),
@@ -86,30 +75,12 @@ class DefaultsReferenceTest {
                 .isEqualTo(text.strip());
     }
 
-    @Test
-    void the_documented_world_leaves_no_default() {
-        assertThat(ofScenarios(stockWorld()).values()).isEmpty();
-    }
-
     private String rows() {
-        return union(scenarios, union(up, kit)).values().keySet().stream()
+        return union(up, kit).values().keySet().stream()
                 .map(name ->
-                        "| `%s` | `%s` | %s | %s | %s |"
-                                .formatted(
-                                        name,
-                                        stock(name),
-                                        cell(scenarios, name),
-                                        cell(up, name),
-                                        cell(kit, name)))
+                        "| `%s` | `%s` | %s | %s |"
+                                .formatted(name, stock(name), cell(up, name), cell(kit, name)))
                 .collect(Collectors.joining("\n"));
-    }
-
-    private String stockWorld() {
-        return "world { node-timeout = %sms, sentinels.down-after = %sms }\nworld.redis-conf { %s }"
-                .formatted(
-                        stock(OwnDefaults.NODE_TIMEOUT),
-                        stock(OwnDefaults.DOWN_AFTER),
-                        restore(scenarios, "%s = \"%s\"", ", "));
     }
 
     private static String restore(OwnDefaults defaults, String format, String separator) {
@@ -126,18 +97,8 @@ class DefaultsReferenceTest {
         return OwnDefaults.stockValueOf(name, STOCK).orElseThrow();
     }
 
-    private static OwnDefaults ofScenarios(String text) {
-        return union(ofWorld(text), ofWorld("world.sentinels.count = 3\n" + text));
-    }
-
-    private static OwnDefaults ofWorld(String text) {
-        return SettingDoubts.defaultsOf(
-                ScenarioFile.read("about = defaults\n" + text, "defaults.conf", new TreeMap<>())
-                        .world());
-    }
-
     private static OwnDefaults ofKit(Topology topology) {
-        return KitDefaults.of(topology, List.of(), false).settings();
+        return KitDefaults.of(topology, List.of()).settings();
     }
 
     private static OwnDefaults union(OwnDefaults first, OwnDefaults second) {

@@ -12,7 +12,6 @@ final class LaterHealing {
                     "operations",
                     "refused operations",
                     "operations without answer",
-                    "operations that only waited",
                     "availability",
                     "latency median",
                     "latency p99",

@@ -21,17 +21,6 @@ public final class CommandOptions {
                         "%s does not apply to %s. Remove it.".formatted(option, situation));
     }
 
-    /// Warns of options that do no harm, and that an earlier release accepted.
-    ///
-    /// @param situation completes "OPTION does not apply to"
-    public static void ignore(CommandSpec command, String situation, String... options) {
-        for (String option : options)
-            if (command.commandLine().getParseResult().hasMatchedOption(option))
-                warn(
-                        command,
-                        "%s does not apply to %s, and is ignored.".formatted(option, situation));
-    }
-
     public static void warn(CommandSpec command, String text) {
         command.commandLine().getErr().printf("Warning: %s%n", text).flush();
     }

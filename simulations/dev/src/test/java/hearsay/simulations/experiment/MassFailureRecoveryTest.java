@@ -18,7 +18,11 @@ class MassFailureRecoveryTest {
     void recovers_if_majority_of_masters_survives() {
         var recovery =
                 new MassFailureRecovery(
-                        WorldPlan.of(7, 1, TIMEOUT), 3, ServerVersion.REDIS_7_2_11, 1, Duration.ZERO);
+                        WorldPlan.of(7, 1, TIMEOUT),
+                        3,
+                        ServerVersion.REDIS_7_2_11,
+                        1,
+                        Duration.ZERO);
         recovery.run(_ -> {});
         assertThat(recovery.secondsSinceSuspicion()).isPositive();
         assertThat(recovery.recoverySeconds())
@@ -30,7 +34,11 @@ class MassFailureRecoveryTest {
     void never_recovers_without_majority_of_masters() {
         var recovery =
                 new MassFailureRecovery(
-                        WorldPlan.of(5, 1, TIMEOUT), 3, ServerVersion.REDIS_7_2_11, 1, Duration.ZERO);
+                        WorldPlan.of(5, 1, TIMEOUT),
+                        3,
+                        ServerVersion.REDIS_7_2_11,
+                        1,
+                        Duration.ZERO);
         var progress = new ArrayList<String>();
         recovery.run(progress::add);
         assertThat(progress.getLast())

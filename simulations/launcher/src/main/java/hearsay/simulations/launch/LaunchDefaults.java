@@ -19,13 +19,12 @@ public final class LaunchDefaults {
     static final List<List<String>> DIRECTIVES =
             List.of(
                     List.of("appendonly", "no"),
-                    // A restart must not bring back old data from a master's sync file.
-                    List.of("rdb-del-sync-files", "yes"),
                     // A new replica need not wait for others to share its full resync.
                     List.of("repl-diskless-sync-delay", "0"));
 
-    /// The nodes of experiments and tests save nothing, like those of a scenario.
-    static final List<String> NO_SAVE_POINTS = List.of("save", "");
+    /// The nodes of benchmarks and measurements keep no snapshot, not even that of a full sync.
+    static final List<List<String>> NO_SNAPSHOTS =
+            List.of(List.of("save", ""), List.of("rdb-del-sync-files", "yes"));
 
     private LaunchDefaults() {}
 
@@ -34,10 +33,6 @@ public final class LaunchDefaults {
         for (List<String> line : DIRECTIVES)
             defaults = defaults.with(line.getFirst(), line.getLast());
         return defaults;
-    }
-
-    public static OwnDefaults ofTemporaryNodes() {
-        return ofNodes().with(NO_SAVE_POINTS.getFirst(), NO_SAVE_POINTS.getLast());
     }
 
     public static OwnDefaults withSentinels() {

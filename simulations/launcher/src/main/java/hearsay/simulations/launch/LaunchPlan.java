@@ -199,12 +199,18 @@ public final class LaunchPlan {
         return this;
     }
 
+    /// Gives the nodes the snapshots of stock Redis.
+    public LaunchPlan withSavePoints() {
+        hasSavePoints = true;
+        return this;
+    }
+
     /// Returns the directives that precede the common ones in each node's file, by port.
     Map<Integer, List<List<String>>> leadingDirectives() {
         Map<Integer, List<List<String>>> byPort = new TreeMap<>();
         for (PlannedNode node : nodes().nodes()) {
             List<List<String>> lines = new ArrayList<>();
-            if (!hasSavePoints) lines.add(LaunchDefaults.NO_SAVE_POINTS);
+            if (!hasSavePoints) lines.addAll(LaunchDefaults.NO_SNAPSHOTS);
             lines.addAll(directivesByPort.getOrDefault(node.port(), List.of()));
             byPort.put(node.port(), lines);
         }

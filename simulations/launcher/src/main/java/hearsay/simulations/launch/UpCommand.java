@@ -490,7 +490,7 @@ public final class UpCommand implements Callable<Integer> {
         sentinelPort.ifPresent(plan::firstSentinelPort);
         configureSentinels(plan);
         plan.redisServerPorts.addAll(redisServerPorts);
-        plan.hasSavePoints = true;
+        plan.withSavePoints();
         plan.jvmCount = jvmCount;
         plan.bindAddress = bindAddress;
         plan.aotCacheFile = aotCacheFile;
@@ -501,7 +501,7 @@ public final class UpCommand implements Callable<Integer> {
     private Topology topology() {
         boolean hasSentinels = sentinelCount > 0;
         if (sentinelCount == 0)
-            CommandOptions.ignore(
+            CommandOptions.refuse(
                     spec,
                     "a launch without --sentinels",
                     "--sentinel-port",
@@ -509,10 +509,10 @@ public final class UpCommand implements Callable<Integer> {
                     "--quorum",
                     "--master-name");
         if (sentinelCount == 0 && !managed.isPresent())
-            CommandOptions.ignore(
+            CommandOptions.refuse(
                     spec, "a launch without --sentinels or --managed", "--down-after");
-        if (likeOption.isPresent()) CommandOptions.ignore(spec, "--like", "--replicas");
-        else CommandOptions.ignore(spec, "a launch without --like", "--places");
+        if (likeOption.isPresent()) CommandOptions.refuse(spec, "--like", "--replicas");
+        else CommandOptions.refuse(spec, "a launch without --like", "--places");
         if (likeOption.isPresent()) {
             if (hasSentinels || masterCount.isPresent() || clusterMode.equals(Optional.of("no")))
                 throw CommandFailedException.usage(

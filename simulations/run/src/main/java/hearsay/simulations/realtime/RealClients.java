@@ -111,11 +111,6 @@ final class RealClients implements AutoCloseable {
         return !hasNoWorkloads && callOnLoop(workloadRunner::isBusy);
     }
 
-    /// See [WorkloadRunner#backlogDeadlineNanos]. The clients must have stopped.
-    long backlogDeadlineNanos() {
-        return workloadRunner.backlogDeadlineNanos();
-    }
-
     /// See [WorkloadRunner#takeIsServed].
     boolean takeIsServed() throws InterruptedException {
         return callOnLoop(workloadRunner::takeIsServed);

@@ -17,7 +17,6 @@ import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.eventlog.SentinelMilestoneEvent;
-import hearsay.simulations.launch.LaunchDefaults;
 import hearsay.simulations.memory.MemoryReport;
 import hearsay.simulations.metric.ClientMetrics;
 import hearsay.simulations.metric.FailoverMetrics;
@@ -215,7 +214,7 @@ public final class RealScenarioRun {
             List<Doubt> doubts = new ArrayList<>(coverage.findGaps());
             doubts.addAll(steps.doubts());
             doubts.addAll(scenario.world().platform().original().notes());
-            doubts.addAll(SettingDoubts.of(scenario.world(), LaunchDefaults.ofTemporaryNodes()));
+            doubts.addAll(SettingDoubts.of(scenario.world()));
             var result =
                     new RunResult(
                             scenario,
@@ -343,8 +342,7 @@ public final class RealScenarioRun {
                                         List.of()));
         while (clients.isBusy() && drain.allowsRequests(elapsedNanos())) step(testbed, logs);
         clients.stop();
-        long deadlineNanos = clients.backlogDeadlineNanos();
-        while (!isHealthy && drain.keepsFaults(elapsedNanos(), deadlineNanos)) step(testbed, logs);
+        while (!isHealthy && drain.keepsFaults(elapsedNanos())) step(testbed, logs);
     }
 
     private void step(ScenarioProcesses testbed, ProcessLogs logs) throws InterruptedException {

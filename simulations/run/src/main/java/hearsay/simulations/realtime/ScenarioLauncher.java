@@ -29,6 +29,7 @@ public record ScenarioLauncher(
         WorldKind world, boolean tls, boolean login, int timeoutSeconds, Optional<Path> server) {
 
     private static final int PASSWORD_BYTES = 16;
+    private static final String SYNC_DELAY = "repl-diskless-sync-delay";
 
     /// Creates a launcher without TLS or authentication.
     public ScenarioLauncher(WorldKind world, int timeoutSeconds) {
@@ -93,7 +94,9 @@ public record ScenarioLauncher(
         if (world.usesRedisServer())
             directives.keySet().removeIf(RealProcessSupport::isHearsayDirective);
         var up = world.configure(topologyOf(plan, directory), plan.firstPort(), timeoutSeconds);
-        up.tls(tls);
+        up.tls(tls).withSavePoints();
+        // The launcher shortens this wait, but a scenario has stock settings.
+        directives.putIfAbsent(SYNC_DELAY, plan.stock().get(SYNC_DELAY).orElseThrow());
         if (login) up.directive("requirepass", randomPassword());
         // On a private network, digest requests come from this machine but not through its
         // loopback device.

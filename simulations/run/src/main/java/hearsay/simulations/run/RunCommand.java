@@ -208,8 +208,8 @@ public final class RunCommand implements Callable<Integer> {
             throw options.usageError(
                     "--tls and --login do not apply to virtual time. Use --on jvms or --on redis-server.");
         if (isVirtualOnly || versions.isPresent())
-            CommandOptions.ignore(spec, "virtual time", "--until-failover", "--port", "--timeout");
-        if (versions.isPresent()) CommandOptions.ignore(spec, "--version", "--parallel");
+            CommandOptions.refuse(spec, "virtual time", "--until-failover", "--port", "--timeout");
+        if (versions.isPresent()) CommandOptions.refuse(spec, "--version", "--parallel");
         Scenario loaded = find(Map.of());
         loaded.seed().ifPresent(options::setDefaultSeed);
         if (sweep.isSweep() && (versions.isPresent() || worlds.size() > 1))

@@ -122,12 +122,6 @@ public record Answer(
         return Stream.concat(doubts.map(Doubt::describe), verdict.acceptAdvice().stream()).toList();
     }
 
-    /// Returns the line on where the servers differ from stock Redis or from the copied deployment.
-    public Optional<String> differences() {
-        return OwnDefaults.describe(
-                subjectsOf(Doubt.Kind.UNLIKE_STOCK), subjectsOf(Doubt.Kind.UNLIKE_COPY));
-    }
-
     /// Returns the lines that every answer has on its clients and servers.
     public List<String> premises() {
         List<String> libraries = subjectsOf(Doubt.Kind.CLIENT_LIBRARY);
@@ -137,8 +131,13 @@ public record Answer(
             lines.add(
                     "The clients behave like %s (connection.library)."
                             .formatted(String.join(" and ", libraries)));
+        // In a sweep, the first setting with which a library fares worse speaks for all.
+        Stream.of(Doubt.Kind.WORSE_LIBRARY, Doubt.Kind.IDEAL_CLIENT)
+                .flatMap(kind -> verdict.doubts().stream().filter(doubt -> doubt.kind() == kind))
+                .findFirst()
+                .ifPresent(doubt -> lines.add(doubt.text()));
         if (!scales.isEmpty()) lines.add(RunDoubts.describeScale(String.join(" or ", scales)));
-        differences().ifPresent(lines::add);
+        OwnDefaults.describe(List.of(), subjectsOf(Doubt.Kind.UNLIKE_COPY)).ifPresent(lines::add);
         return lines;
     }
 

@@ -16,23 +16,16 @@ import java.util.stream.Stream;
 public record FailedOperations(long total, SortedMap<String, Long> errors) {
 
     private static final String LATE = "late";
-    private static final String HELD_BACK = "held back";
 
     static FailedOperations of(ServiceHistory service, int scale) {
         SortedMap<String, Long> errors = new TreeMap<>();
-        for (int i = 0; i < service.requests().size(); i++) {
-            if (service.fateOf(i) != ServiceHistory.Fate.FAILED) continue;
-            Request request = service.requests().get(i);
-            errors.merge(errorOf(request), scale * request.count(), Long::sum);
-        }
+        for (Request request : service.requests())
+            if (!request.succeeded())
+                errors.merge(
+                        request.outcome().isServed() ? LATE : request.error(),
+                        scale * request.count(),
+                        Long::sum);
         return new FailedOperations(scale * service.dueCount(), errors);
-    }
-
-    private static String errorOf(Request request) {
-        if (!request.outcome().isServed()) return request.error();
-        return request.wasHeldBack() && request.endNanos() <= request.deadlineNanos()
-                ? HELD_BACK
-                : LATE;
     }
 
     /// Returns the error codes of the servers, such as NOREPLICAS.
@@ -63,7 +56,7 @@ public record FailedOperations(long total, SortedMap<String, Long> errors) {
         return Unit.COUNT.format(count)
                 + switch (error) {
                     case LATE -> were + "served too late";
-                    case HELD_BACK -> " would have failed if sent when due";
+                    case "unconfirmed" -> were + "not confirmed by WAIT";
                     case "unsent" -> were + "never sent";
                     case "dropped" -> were + "dropped by the client";
                     default -> " got " + error;

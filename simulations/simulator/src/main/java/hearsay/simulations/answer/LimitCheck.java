@@ -59,12 +59,6 @@ final class LimitCheck {
             List<Doubt> scenarioWarnings) {
         var check = new LimitCheck(limit, criteria, runs, scenarioWarnings);
         Outcome outcome = check.judge(plannedCount);
-        // With the stock timeout, a master that came back by itself might not have been replaced.
-        if (outcome == Outcome.VIOLATED
-                && runs.stream().anyMatch(run -> run.valueOf(MetricId.NEEDLESS_FAILOVERS) > 0))
-            scenarioWarnings.stream()
-                    .filter(warning -> warning.kind() == Kind.DECISIVE_DEFAULT)
-                    .forEach(check.warnings::add);
         return new LimitResult(
                 limit.text(),
                 limit.aggregate().name(),

@@ -51,6 +51,20 @@ public record LimitResult(
                 isVacuous);
     }
 
+    /// @param objection a clause on what other runs have shown
+    LimitResult undecidedIfMet(String objection) {
+        if (outcome != Outcome.PASSED) return this;
+        return new LimitResult(
+                limit,
+                statistic,
+                Outcome.UNDECIDED,
+                detail + "; but " + objection,
+                evidence,
+                OptionalInt.empty(),
+                warnings,
+                isVacuous);
+    }
+
     public String describe() {
         String result =
                 switch (outcome) {

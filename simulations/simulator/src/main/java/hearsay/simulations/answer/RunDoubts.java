@@ -27,8 +27,6 @@ final class RunDoubts {
     static List<Doubt> of(RunResult run) {
         List<Doubt> doubts = new ArrayList<>(run.doubts());
         run.unobservedFault().map(RunDoubts::unobservedFault).ifPresent(doubts::add);
-        DecisiveDefaults.ofPersistence(run).ifPresent(doubts::add);
-        DecisiveDefaults.ofClient(run).ifPresent(doubts::add);
         List<Doubt> hiddenLosses = findHiddenLosses(run);
         doubts.addAll(hiddenLosses);
         if (run.load().filter(load -> hasNarrowMargin(load.summary())).isPresent())

@@ -20,6 +20,10 @@ import java.util.TreeSet;
 
 /// Collects the doubts about all runs of a scenario together, and about its limits.
 final class ScenarioDoubts {
+    private static final Doubt IDEAL_CLIENT =
+            Kind.IDEAL_CLIENT.of(
+                    "The client is ideal, and a library can fare worse (connection.library).");
+
     private final Scenario scenario;
     private final Verdict all;
     private final List<Doubt> doubts;
@@ -50,19 +54,13 @@ final class ScenarioDoubts {
     }
 
     /// Returns the reasons why a scenario may meet a limit too easily.
-    static List<Doubt> about(Limit limit, Scenario scenario, List<RunRow> runs) {
-        List<Doubt> doubts = new ArrayList<>(scenario.world().platform().original().notes());
-        doubts.removeIf(note -> note.kind() != Kind.GUESSED_TIMEOUT);
-        if (doubts.isEmpty()) DecisiveDefaults.ofTimeout(scenario, runs).ifPresent(doubts::add);
-        if (limit.metric().equals(MetricId.AVAILABILITY)
-                && scenario.schedule().healthyTime().isPresent())
-            doubts.add(
-                    Kind.EARLY_END.about(
-                            limit.metric().name(),
-                            "These runs end when they are healthy, so their availability depends on their length. Limit the outage, or set ends-when-healthy=off."));
-        if (AvailabilityEstimate.decides(limit, runs))
-            doubts.add(AvailabilityEstimate.toDoubt(runs));
-        return doubts;
+    static List<Doubt> about(Limit limit, Scenario scenario) {
+        if (!limit.metric().equals(MetricId.AVAILABILITY)
+                || scenario.schedule().healthyTime().isEmpty()) return List.of();
+        return List.of(
+                Kind.EARLY_END.about(
+                        limit.metric().name(),
+                        "These runs end when they are healthy, so their availability depends on their length. Limit the outage, or set ends-when-healthy=off."));
     }
 
     /// Inconclusive runs are only a warning if one conclusive run is enough.
@@ -121,6 +119,8 @@ final class ScenarioDoubts {
     }
 
     private void addLibraries() {
+        if (scenario.workloads().stream().anyMatch(load -> load.connection().library().isEmpty()))
+            doubts.add(IDEAL_CLIENT);
         scenario.workloads().stream()
                 .flatMap(workload -> workload.connection().library().stream())
                 .map(library ->

@@ -91,7 +91,7 @@ public record Verdict(
         Verdict all =
                 ofAll(runs).with(List.of(), checkLimits(scenario, rows, plannedCount, settlement));
         return all.withDoubts(
-                settlement.complete(ScenarioDoubts.of(scenario, runs, rows, plannedCount, all)),
+                settlement.applyTo(ScenarioDoubts.of(scenario, runs, rows, plannedCount, all)),
                 scenario.criteria());
     }
 
@@ -179,7 +179,7 @@ public record Verdict(
                             Study.criteriaFor(limit, scenario),
                             rows,
                             plannedCount,
-                            settlement.settle(ScenarioDoubts.about(limit, scenario, rows)));
+                            ScenarioDoubts.about(limit, scenario));
             boolean isLeftToCampaign =
                     criteria.isReplay()
                             && limit.allowedShare().isPresent()
@@ -189,6 +189,8 @@ public record Verdict(
         for (ImpliedLimit implied : ImpliedLimit.values())
             implied.check(criteria, rows).ifPresent(results::add);
         StandInLimit.check(scenario).ifPresent(results::add);
+        results.replaceAll(result ->
+                settlement.objectionTo(result.limit()).map(result::undecidedIfMet).orElse(result));
         return results;
     }
 

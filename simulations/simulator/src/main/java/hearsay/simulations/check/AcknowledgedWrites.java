@@ -92,7 +92,7 @@ final class AcknowledgedWrites extends InvariantCheck {
             ambiguousKeyCount++;
             hidingKeys.add(key);
             operations.stream()
-                    .filter(each -> each.isOk() && each.call().writes())
+                    .filter(each -> history.isAcknowledged(each) && each.call().writes())
                     .forEach(possiblyLost::add);
             losses.addPossible(
                     UnansweredAttempts.mostHiddenLosses(operations),

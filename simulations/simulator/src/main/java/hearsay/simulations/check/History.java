@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,7 @@ public final class History {
     private final List<@Nullable Attempts> retries = new ArrayList<>();
 
     private final Series dropped = new Series();
+    private final Set<Operation> unconfirmed = new HashSet<>(); // never iterated
     private boolean modelsOverload;
 
     private long hash = 0x9E3779B97F4A7C15L;
@@ -102,6 +104,19 @@ public final class History {
         return attempts != null
                 && call(i).writes()
                 && attempts.hasUnansweredBefore(attempts.count() - 1);
+    }
+
+    /// Records that the WAIT of a write has failed, or returned too few replicas.
+    public void setUnconfirmed(int position) {
+        var attempts = attemptsOf(position);
+        if (attempts == null) unconfirmed.add(get(position));
+        else attempts.split(get(position), unconfirmed::add);
+    }
+
+    /// Returns whether the application took an operation of [#of] for done. A write with WAIT is
+    /// done only if WAIT has confirmed it.
+    boolean isAcknowledged(Operation operation) {
+        return operation.isOk() && (unconfirmed.isEmpty() || !unconfirmed.contains(operation));
     }
 
     /// Declares that a workload models overload, in which many unanswered writes are executed.

@@ -2,7 +2,6 @@ package hearsay.simulations.check;
 
 import hearsay.simulations.check.RequestFailure.Kind;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /// A request of the application, including its retries and its WAIT.
 ///
@@ -26,7 +25,12 @@ public record Request(
 
     /// The outcome of a request whose client could not connect in time.
     public static final OperationOutcome UNCONNECTED =
-            new OperationOutcome.Refused(RequestFailure.of(Kind.GAVE_UP, "no connection"));
+            new OperationOutcome.Refused(RequestFailure.of(Kind.REPORTED, "no connection"));
+
+    /// The outcome of a write that fewer replicas had than its WAIT asked for.
+    public static final OperationOutcome UNCONFIRMED =
+            new OperationOutcome.Unknown(
+                    RequestFailure.of(Kind.UNCONFIRMED, "WAIT did not confirm it"));
 
     public long sentNanos() {
         return operation.invokedNanos();
@@ -36,26 +40,9 @@ public record Request(
         return sentNanos() != Operation.NEVER;
     }
 
-    /// Returns whether its client was still busy when it was due.
-    public boolean wasHeldBack() {
-        return !wasSent() || sentNanos() > dueNanos;
-    }
-
-    /// Returns whether its client gave up while it was repeating it, as after CLUSTERDOWN or a
-    /// refused connection.
-    public boolean wasBeingRetried() {
-        return failedAs(Kind.GAVE_UP);
-    }
-
-    /// Returns whether it was still waiting for a reply at its own timeout, or at its connection's.
-    public boolean timedOutInFlight() {
-        return failedAs(Kind.TIMED_OUT_IN_FLIGHT);
-    }
-
-    /// Returns the timeout of its connection, if that ended an attempt before the request's own
-    /// did.
-    public OptionalLong connectionTimeoutNanos() {
-        return failure().map(RequestFailure::connectionTimeoutNanos).orElse(OptionalLong.empty());
+    /// Returns whether it counts as available: it was served, and by its deadline.
+    public boolean succeeded() {
+        return outcome.isServed() && endNanos <= deadlineNanos;
     }
 
     public boolean writes() {
@@ -71,6 +58,7 @@ public record Request(
     public String error() {
         if (outcome.isServed()) return "";
         if (failedAs(Kind.DROPPED)) return "dropped";
+        if (failedAs(Kind.UNCONFIRMED)) return "unconfirmed";
         if (!wasSent() && isUnfinished()) return "unsent";
         if (!(outcome instanceof OperationOutcome.Refused(var failure))) return "no reply";
         return failure.errorCode().isEmpty() ? "no connection" : failure.errorCode();

@@ -3,7 +3,6 @@ package hearsay.simulations.check;
 import hearsay.simulations.column.DictionaryColumn;
 import hearsay.simulations.column.LongColumn;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +24,6 @@ public final class RequestLog {
     private final LongColumn unsentDueNanos = new LongColumn();
     private final LongColumn unsentTimeLimitNanos = new LongColumn();
     private final LongColumn unsentCounts = new LongColumn();
-
-    private final BitSet sharingClients = new BitSet();
 
     /// The sent requests of a short run that have been read, because each metric reads them.
     private @Nullable Request[] cache = {};
@@ -63,15 +60,6 @@ public final class RequestLog {
         unsentDueNanos.add(request.dueNanos());
         unsentTimeLimitNanos.add(request.deadlineNanos() - request.dueNanos());
         unsentCounts.add(request.count());
-    }
-
-    /// Records that a client sends all its requests to a node on one connection.
-    public void setSharesConnection(int client) {
-        sharingClients.set(client);
-    }
-
-    public boolean sharesConnection(int client) {
-        return sharingClients.get(client);
     }
 
     public int size() {

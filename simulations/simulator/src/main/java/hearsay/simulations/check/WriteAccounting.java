@@ -155,8 +155,9 @@ final class WriteAccounting {
         verifiedCount += writes.size();
     }
 
-    private static List<Operation> accountableIn(List<Operation> operations) {
-        return Selection.of(operations, each -> each.isOk() && isAccountable(each.call()));
+    private List<Operation> accountableIn(List<Operation> operations) {
+        return Selection.of(
+                operations, each -> history.isAcknowledged(each) && isAccountable(each.call()));
     }
 
     static boolean isAccountable(ClientCall call) {
@@ -295,7 +296,9 @@ final class WriteAccounting {
         long unanswered =
                 operations.stream()
                         .filter(each -> each.call() == ClientCall.INCR)
-                        .filter(each -> each.outcome() instanceof OperationOutcome.Unknown)
+                        .filter(each ->
+                                each.outcome() instanceof OperationOutcome.Unknown
+                                        || (each.isOk() && !history.isAcknowledged(each)))
                         .count();
 
         long later = unanswered;

@@ -1,25 +1,33 @@
 package hearsay.simulations.doubt;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The answers of second runs to the doubts of the first. Doubts match by kind and subject.
 ///
-/// @param refuted the doubts whose cause made no difference
-/// @param confirmed the warnings that give the difference, in place of those that suspected it
-public record Settlement(List<Doubt> refuted, List<Doubt> confirmed) {
-    public static final Settlement NONE = new Settlement(List.of(), List.of());
+/// @param settled the doubts that second runs have answered
+/// @param found the doubts that give their results
+/// @param objections for the text of each limit that a second run has exceeded, a clause on that
+public record Settlement(List<Doubt> settled, List<Doubt> found, Map<String, String> objections) {
+    public static final Settlement NONE = new Settlement(List.of(), List.of(), Map.of());
 
-    /// Removes the refuted doubts, and replaces the confirmed ones.
-    public List<Doubt> settle(List<Doubt> doubts) {
-        return doubts.stream()
-                .filter(doubt -> refuted.stream().noneMatch(doubt::matches))
-                .map(doubt -> confirmed.stream().filter(doubt::matches).findFirst().orElse(doubt))
+    public List<Doubt> applyTo(List<Doubt> doubts) {
+        return Stream.concat(
+                        doubts.stream().filter(doubt -> settled.stream().noneMatch(doubt::matches)),
+                        found.stream())
                 .toList();
     }
 
-    /// Also adds the warnings that no first run has suspected.
-    public List<Doubt> complete(List<Doubt> doubts) {
-        return Stream.concat(settle(doubts).stream(), confirmed.stream()).distinct().toList();
+    public Optional<String> objectionTo(String limit) {
+        return Optional.ofNullable(objections.get(limit));
+    }
+
+    public Settlement plus(Settlement other) {
+        return new Settlement(
+                Stream.concat(settled.stream(), other.settled.stream()).toList(),
+                Stream.concat(found.stream(), other.found.stream()).toList(),
+                objections.isEmpty() ? other.objections : objections);
     }
 }

@@ -16,12 +16,7 @@ public enum StrictLevel {
 
     /// Never add to this set: a scenario that passes in strict mode must go on passing.
     private static final Set<Kind> STRICT_KINDS =
-            EnumSet.of(
-                    Kind.WEAK_LIMIT,
-                    Kind.GUESSED_TIMEOUT,
-                    Kind.EARLY_END,
-                    Kind.LATER_FAILOVER,
-                    Kind.FEW_SEEDS);
+            EnumSet.of(Kind.WEAK_LIMIT, Kind.EARLY_END, Kind.LATER_FAILOVER, Kind.FEW_SEEDS);
 
     private static final AtomicBoolean HAS_REPORTED_TYPO = new AtomicBoolean();
 

@@ -9,7 +9,6 @@ import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Request;
 import hearsay.simulations.shard.RangeHistory;
 import hearsay.simulations.shard.ServiceHistory;
-import hearsay.simulations.shard.ServiceHistory.Fate;
 import hearsay.simulations.statistics.Sample;
 import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
@@ -31,9 +30,6 @@ public final class ClientMetrics {
     private int unansweredCount;
     private final long dueCount;
     private long succeededCount;
-    private long waitedCount;
-    private long estimatedCount;
-    private long certainSuccessCount;
 
     /// The number of requests that failed or were never sent, and so have no latency of a reply.
     private long cutOffCount;
@@ -43,8 +39,7 @@ public final class ClientMetrics {
         dueCount = service.dueCount();
         latenciesNanos = new long[service.requests().size()];
         servedLatenciesNanos = new long[latenciesNanos.length];
-        for (int i = 0; i < latenciesNanos.length; i++)
-            add(service.requests().get(i), service.fateOf(i), service.isEstimated(i));
+        service.requests().forEach(this::add);
     }
 
     public static List<Metric> of(ServiceHistory service, History history, WorldPlan world) {
@@ -59,11 +54,8 @@ public final class ClientMetrics {
         return metrics;
     }
 
-    private void add(Request request, Fate fate, boolean isEstimated) {
-        if (isEstimated) estimatedCount += request.count();
-        else if (fate != Fate.FAILED) certainSuccessCount += request.count();
-        if (fate == Fate.SUCCEEDED) succeededCount++;
-        if (fate == Fate.WAITED) waitedCount += request.count();
+    private void add(Request request) {
+        if (request.succeeded()) succeededCount++;
         boolean isServed = request.outcome().isServed();
         if (!isServed) cutOffCount += request.count();
         if (!request.wasSent()) return;
@@ -84,14 +76,12 @@ public final class ClientMetrics {
                 MetricId.CLIENT_OUTAGE.of(
                         longestOf(
                                 List.of(longestOf(outages), service.clientFailures().longest()))));
-        metrics.add(MetricId.AVAILABILITY.of(availability()));
+        metrics.add(MetricId.AVAILABILITY.of(100.0 * succeededCount / dueCount));
         if (servedCount > 0) {
             metrics.add(MetricId.MEDIAN_LATENCY.of(latency(50)));
             metrics.add(MetricId.P99_LATENCY.of(latency(99)));
             metrics.add(MetricId.MAX_LATENCY.of(latency(100)));
         }
-        metrics.add(MetricId.WAITING_OPERATIONS.of(waitedCount));
-        metrics.add(MetricId.POSSIBLE_AVAILABILITY.of(possibleAvailability()));
         if (outages.size() > 1)
             metrics.add(
                     MetricId.OTHER_SHARDS_OUTAGE.of(longestOf(outages.subList(1, outages.size()))));
@@ -118,31 +108,6 @@ public final class ClientMetrics {
                 readings.stream().mapToDouble(Reading::low).max().orElseThrow(),
                 highest.high(),
                 highest.why());
-    }
-
-    private Reading availability() {
-        double succeeded = 100.0 * succeededCount / dueCount;
-        double servable = 100.0 * (succeededCount + waitedCount) / dueCount;
-        if (!service.limitsThroughput()) return Reading.exact(servable);
-        return Reading.between(
-                succeeded,
-                succeeded,
-                servable,
-                "waiting clients spared the nodes some of the load, so set arrivals = independent");
-    }
-
-    /// Its value counts the held-back requests as failures, and its upper end as successes.
-    private Reading possibleAvailability() {
-        Reading estimate = availability();
-        double low = Math.min(estimate.low(), 100.0 * certainSuccessCount / dueCount);
-        double high =
-                Math.max(
-                        estimate.high(), 100.0 * (certainSuccessCount + estimatedCount) / dueCount);
-        return Reading.between(
-                low,
-                low,
-                high,
-                "waiting clients held requests back, so set arrivals = independent");
     }
 
     /// A quick error must not improve a percentile, so its upper bound ranks all failures last.

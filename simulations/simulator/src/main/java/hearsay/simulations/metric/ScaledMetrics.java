@@ -21,10 +21,7 @@ public final class ScaledMetrics {
                     MetricId.EVICTED_OR_LOST);
 
     private static final Set<MetricId> SHARES =
-            Set.of(
-                    MetricId.AVAILABILITY,
-                    MetricId.POSSIBLE_AVAILABILITY,
-                    MetricId.LOST_WRITES_PERCENT);
+            Set.of(MetricId.AVAILABILITY, MetricId.LOST_WRITES_PERCENT);
     private static final Set<MetricId> LATENCIES =
             Set.of(MetricId.MEDIAN_LATENCY, MetricId.P99_LATENCY, MetricId.MAX_LATENCY);
 

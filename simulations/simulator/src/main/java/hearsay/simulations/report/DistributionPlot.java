@@ -73,10 +73,7 @@ final class DistributionPlot {
         }
     }
 
-    /// Only the first word is put into lower case, because released file names omit later capitals.
     static String fileNameOf(MetricId metric) {
-        String[] words = metric.name().split(" ", 2);
-        words[0] = words[0].toLowerCase(Locale.ROOT);
-        return String.join(" ", words).replaceAll("[^a-z0-9]+", "-") + ".png";
+        return metric.name().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-") + ".png";
     }
 }

@@ -39,8 +39,6 @@ final class MetricSelection {
     private static final List<MetricId> BACKGROUND =
             List.of(
                     MetricId.OPERATIONS,
-                    MetricId.WAITING_OPERATIONS,
-                    MetricId.POSSIBLE_AVAILABILITY,
                     MetricId.OTHER_SHARDS_OUTAGE,
                     MetricId.CLUSTERDOWN_REPLIES,
                     MetricId.ACKNOWLEDGED_WRITES,

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 
 /// Writes the requests of a run, from which its client metrics can be recounted.
 final class RequestsCsv {
@@ -20,13 +19,12 @@ final class RequestsCsv {
             throws IOException {
         try (Writer out = Files.newBufferedWriter(directory.resolve(FILE))) {
             out.append("client,key,kind,count,due,sent,end,deadline,error,fate\n");
-            for (int i = 0; i < service.requests().size(); i++)
-                out.append(format(service.requests().get(i), service.fateOf(i), clock))
-                        .append('\n');
+            for (Request request : service.requests())
+                out.append(format(request, clock)).append('\n');
         }
     }
 
-    private static String format(Request request, ServiceHistory.Fate fate, ScenarioClock clock) {
+    private static String format(Request request, ScenarioClock clock) {
         return String.join(
                 ",",
                 Integer.toString(request.operation().client()),
@@ -38,6 +36,6 @@ final class RequestsCsv {
                 request.wasSent() ? Long.toString(clock.nanos(request.endNanos())) : "",
                 Long.toString(clock.nanos(request.deadlineNanos())),
                 request.error(),
-                fate.name().toLowerCase(Locale.ROOT));
+                request.succeeded() ? "succeeded" : "failed");
     }
 }

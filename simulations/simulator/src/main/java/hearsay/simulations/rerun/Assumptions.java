@@ -94,7 +94,6 @@ final class Assumptions {
                         first.runs().subList(0, Math.max(minSeeds, maxSeeds)),
                         minSeeds,
                         1,
-                        List.of(),
                         runs -> judge(condition, runs)));
     }
 

@@ -32,7 +32,7 @@ final class Budget {
         return (int) Math.min(wanted, share + FREE_WORK / work);
     }
 
-    /// A sweep settles only doubts, with a few runs at each point.
+    /// A sweep makes only the runs that can change its verdict, with a few runs at each point.
     static int defaultForPoint(VariantResults point) {
         return (int) Math.max(RUNS_PER_POINT, SHARE_OF_FIRST_RUNS * point.runs().size());
     }

@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Some seeds without and with a change. Its methods describe their differences as clauses.
 ///
@@ -29,6 +30,9 @@ record Comparison(
     private static final double CLEAR_FACTOR = 2;
 
     private static final double CLEAR_OUTAGE_MILLIS = 1_000;
+
+    /// The percentage points by which an availability must differ.
+    private static final double CLEAR_POINTS = 5;
 
     /// Returns whether all changed runs have reached their end and did what they set out to do.
     boolean isConclusive() {
@@ -58,14 +62,19 @@ record Comparison(
 
     /// Describes the limits whose outcome has changed in a way that the filter accepts.
     List<String> turnedLimits(BiPredicate<LimitResult, LimitResult> filter) {
-        List<String> clauses = new ArrayList<>();
+        return turned(filter).stream().map(Comparison::describe).toList();
+    }
+
+    /// Returns the new results of those limits.
+    List<LimitResult> turned(BiPredicate<LimitResult, LimitResult> filter) {
+        List<LimitResult> turned = new ArrayList<>();
         List<LimitResult> results = judge(changed, after).limits();
         for (LimitResult was : judge(first.scenario(), before).limits())
             for (LimitResult is : results)
                 if (is.limit().equals(was.limit())
                         && is.outcome() != was.outcome()
-                        && filter.test(was, is)) clauses.add(describe(is));
-        return clauses;
+                        && filter.test(was, is)) turned.add(is);
+        return turned;
     }
 
     private static String describe(LimitResult limit) {
@@ -152,6 +161,34 @@ record Comparison(
             clauses.add(
                     "the outage is %s instead of %s"
                             .formatted(outage.formatMean(after), outage.formatMean(before)));
+        return clauses;
+    }
+
+    /// Describes a clear increase of the lost writes, or else of the time without service.
+    List<String> increases() {
+        List<String> clauses = new ArrayList<>();
+        var lost = new Symptom.Amount(MetricId.LOST_WRITES);
+        if (Harms.largestSize(Harm.Kind.LOST_WRITES, first.summaries()) > 0
+                && exceeds(lost, after, before, lost.resolution()))
+            clauses.add(
+                    "%s writes are lost instead of %s"
+                            .formatted(lost.formatMean(after), lost.formatMean(before)));
+        Stream.of(MetricId.OUTAGE, MetricId.CLIENT_OUTAGE, MetricId.AVAILABILITY)
+                .map(Symptom.Amount::new)
+                .filter(amount ->
+                        exceeds(
+                                amount,
+                                after,
+                                before,
+                                amount.metric().isLowWorse() ? CLEAR_POINTS : CLEAR_OUTAGE_MILLIS))
+                .findFirst()
+                .ifPresent(amount ->
+                        clauses.add(
+                                "%s is %s instead of %s"
+                                        .formatted(
+                                                amount.name(),
+                                                amount.formatMean(after),
+                                                amount.formatMean(before))));
         return clauses;
     }
 

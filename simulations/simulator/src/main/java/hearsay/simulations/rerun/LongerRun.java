@@ -36,7 +36,6 @@ final class LongerRun {
                                 List.of(run),
                                 1,
                                 FACTOR,
-                                List.of(),
                                 runs -> judge(condition, runs)));
     }
 

@@ -51,7 +51,6 @@ final class Remedies {
                                 before,
                                 before.size(),
                                 1,
-                                List.of(),
                                 runs -> judge(suggestion, runs)))
                 .toList();
     }

@@ -2,7 +2,6 @@ package hearsay.simulations.rerun;
 
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.doubt.Doubt;
-import hearsay.simulations.doubt.Settlement;
 import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.SeedResult;
@@ -44,9 +43,9 @@ public record Rerunner(
         return advise(first, settle(first), triesRemedies);
     }
 
-    /// Makes only the runs that can change the verdict. They leave half of the budget to the rest.
+    /// Makes only the runs that can change the verdict.
     public SecondRuns settle(VariantResults first) throws IOException, InterruptedException {
-        return settle(first, Map.of(), Budget.defaultFor(first) / 2);
+        return settle(first, Map.of(), Budget.defaultFor(first) / 2, /* triesCures= */ true);
     }
 
     /// Adds the runs that only give advice.
@@ -59,56 +58,54 @@ public record Rerunner(
         List<Trial> trials = new ArrayList<>(Assumptions.of(first));
         LongerRun.plan(first).ifPresent(trials::addFirst);
         if (triesRemedies) trials.addAll(remedies.trials());
-        int whole = Budget.defaultFor(first);
         int left =
-                budget.isPresent()
-                        ? budget.getAsInt() - settled.cost()
-                        : Math.max(whole / 2, whole - settled.cost());
-        return settled.plus(runTrials(first, Map.of(), trials, left), remedies.symptomName());
+                budget.isPresent() ? budget.getAsInt() - settled.cost() : Budget.defaultFor(first);
+        return settled.plus(
+                runTrials(first, Map.of(), trials, left).against(remedies.symptomName()));
     }
 
-    /// Settles the doubts at each point of a sweep that may be chosen. Points with the same kind of
-    /// difference share the warning of the first.
+    /// Settles the doubts at each point of a sweep that passes.
     ///
     /// @param settingsOf returns the settings that make a point of the user's scenario
     public Results settle(Results sweep, Function<Variant, Map<String, String>> settingsOf)
             throws IOException, InterruptedException {
-        boolean hasChoice = !sweep.approved().isEmpty();
-        List<Doubt> warnings = new ArrayList<>();
+        List<VariantResults> passing =
+                sweep.approved().stream().flatMap(each -> each.cases().stream()).toList();
         List<VariantResults> points = new ArrayList<>();
+        boolean needsCure = true;
         for (VariantResults point : sweep.variants()) {
-            boolean isRuledOut = hasChoice && point.verdict().outcome() == Outcome.VIOLATED;
             SecondRuns runs =
-                    settle(
-                            point,
-                            settingsOf.apply(point.variant()),
-                            isRuledOut ? 0 : Budget.defaultForPoint(point));
-            Settlement found = runs.settlement();
-            for (Doubt doubt : found.confirmed())
-                if (warnings.stream().noneMatch(doubt::matches))
-                    warnings.add(
-                            doubt.kind()
-                                    .about(
-                                            doubt.subject(),
-                                            "%s That was run with %s."
-                                                    .formatted(doubt.text(), point.label())));
-            List<Doubt> shared = new Settlement(List.of(), warnings).settle(found.confirmed());
-            points.add(runs.applyTo(point, new Settlement(found.refuted(), shared)));
+                    passing.contains(point)
+                            ? settle(
+                                    point,
+                                    settingsOf.apply(point.variant()),
+                                    Budget.defaultForPoint(point),
+                                    needsCure)
+                            : SecondRuns.NONE;
+            points.add(runs.applyTo(point));
+            needsCure &= !points.getLast().verdict().has(Doubt.Kind.WORSE_LIBRARY);
         }
         return Results.ofChoice(points);
     }
 
-    /// The default budget also pays for measuring an availability that decides a limit.
-    private SecondRuns settle(VariantResults first, Map<String, String> settings, int defaultBudget)
+    /// By default, each library gets a run, however large the scenario is.
+    private SecondRuns settle(
+            VariantResults first, Map<String, String> settings, int share, boolean triesCures)
             throws IOException, InterruptedException {
         if (!canBeRepeated(first)) return SecondRuns.NONE;
-        List<Trial> trials = Suspicions.of(first);
-        int measuring =
-                trials.stream()
-                        .filter(trial -> trial.purpose() == Trial.Purpose.AVAILABILITY)
-                        .mapToInt(Trial::minSeeds)
-                        .sum();
-        return runTrials(first, settings, trials, budget.orElse(defaultBudget + measuring));
+        var libraries = new Libraries(first);
+        List<Trial> trials = libraries.trials();
+        SecondRuns tried =
+                runTrials(first, settings, trials, budget.orElse(Math.max(share, trials.size())));
+        List<Trial> cures = triesCures ? libraries.cures(tried) : List.of();
+        SecondRuns cured =
+                runTrials(first, settings, cures, budget.orElse(Integer.MAX_VALUE) - tried.cost());
+        SecondRuns all = tried.plus(cured).settling(libraries.settle(tried, cured));
+
+        var heartbeats = new ExactHeartbeats(first);
+        int left = budget.isPresent() ? budget.getAsInt() - all.cost() : share;
+        SecondRuns exact = runTrials(first, settings, heartbeats.trials(), left);
+        return all.plus(exact.settling(heartbeats.settle(exact)));
     }
 
     /// Steps expect exact times, and a user's class may have side effects.
@@ -132,7 +129,7 @@ public record Rerunner(
                 scenarios.add(load(settings, trial));
                 trials.add(trial);
             } catch (InvalidScenarioException refusal) {
-                // A remedy need not fit this scenario, but a plausible number should.
+                // A remedy or a library need not fit this scenario, but a plausible number should.
                 if (trial.purpose() == Trial.Purpose.ASSUMPTION)
                     results.add(refused(trial, refusal));
             }
@@ -150,7 +147,7 @@ public record Rerunner(
                             .iterator();
         } catch (OutOfMemoryError | InvalidScenarioException _) {
             // The first runs have their answer, which a second one must not take from them.
-            return new SecondRuns(results, trials, "");
+            return new SecondRuns(results, trials);
         }
 
         List<Trial> untried = new ArrayList<>();
@@ -171,7 +168,7 @@ public record Rerunner(
             if (finding.gain() == 0 || histories.add(after.stream().map(SeedResult::hash).toList()))
                 results.add(new SecondRuns.Result(trial, Optional.of(runs), finding));
         }
-        return new SecondRuns(results, untried, "");
+        return new SecondRuns(results, untried);
     }
 
     /// @throws InvalidScenarioException if the changed scenario is invalid, or too large for the

@@ -1,12 +1,8 @@
 package hearsay.simulations.rerun;
 
 import hearsay.simulations.answer.Answer;
-import hearsay.simulations.check.Metric;
-import hearsay.simulations.check.MetricId;
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Settlement;
-import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.RunResult;
 import java.util.ArrayList;
@@ -18,14 +14,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The results of a few more runs, each with one thing changed and the seeds of the first runs.
-/// They settle some warnings and correct an estimated availability, and otherwise only add
-/// sentences.
+/// They settle some doubts, can leave a limit undecided, and otherwise only add sentences.
 public final class SecondRuns {
-    public static final SecondRuns NONE = new SecondRuns(List.of(), List.of(), "");
+    public static final SecondRuns NONE = new SecondRuns(List.of(), List.of());
 
     private static final int MAX_SHOWN_REMEDIES = 2;
-    private static final List<MetricId> CORRECTED =
-            List.of(MetricId.AVAILABILITY, MetricId.POSSIBLE_AVAILABILITY);
 
     /// @param runs empty if the changed scenario was refused
     record Result(Trial trial, Optional<Comparison> runs, Trial.Finding finding) {}
@@ -33,19 +26,43 @@ public final class SecondRuns {
     private final List<Result> results;
     private final List<Trial> untried;
     private final String symptom;
+    private final Settlement settlement;
+
+    SecondRuns(List<Result> results, List<Trial> untried) {
+        this(results, untried, "", Settlement.NONE);
+    }
 
     /// @param symptom the harm that the remedies were to reduce
-    SecondRuns(List<Result> results, List<Trial> untried, String symptom) {
+    private SecondRuns(
+            List<Result> results, List<Trial> untried, String symptom, Settlement settlement) {
         this.results = List.copyOf(results);
         this.untried = List.copyOf(untried);
         this.symptom = symptom;
+        this.settlement = settlement;
     }
 
-    SecondRuns plus(SecondRuns later, String laterSymptom) {
+    SecondRuns plus(SecondRuns later) {
         return new SecondRuns(
                 Stream.concat(results.stream(), later.results.stream()).toList(),
                 Stream.concat(untried.stream(), later.untried.stream()).toList(),
-                laterSymptom);
+                later.symptom,
+                settlement.plus(later.settlement));
+    }
+
+    SecondRuns against(String newSymptom) {
+        return new SecondRuns(results, untried, newSymptom, settlement);
+    }
+
+    SecondRuns settling(Settlement found) {
+        return new SecondRuns(results, untried, symptom, found);
+    }
+
+    List<Result> results() {
+        return results;
+    }
+
+    boolean isComplete() {
+        return untried.isEmpty();
     }
 
     /// Returns the number of runs that the budget has paid for.
@@ -56,56 +73,15 @@ public final class SecondRuns {
                 .sum();
     }
 
-    /// Returns the first runs with their settled doubts and their corrected availability.
+    /// Returns the first runs with their settled doubts.
     public VariantResults applyTo(VariantResults first) {
-        return applyTo(first, settlement());
-    }
-
-    VariantResults applyTo(VariantResults first, Settlement settlement) {
-        if (results.isEmpty()) return first;
-        List<SeedResult> runs = new ArrayList<>();
-        for (SeedResult run : first.runs())
-            runs.add(run.withMetrics(correct(run.metrics(), runs.size())));
-        return new VariantResults(first.variant(), runs, settlement);
+        return settlement.equals(Settlement.NONE)
+                ? first
+                : new VariantResults(first.variant(), first.runs(), settlement);
     }
 
     public RunResult applyTo(RunResult first) {
-        return first.settledBy(settlement(), correct(first.metrics(), 0));
-    }
-
-    /// @param run the index of the first run
-    private List<Metric> correct(List<Metric> metrics, int run) {
-        for (Result result : results) {
-            if (result.trial.purpose() != Trial.Purpose.AVAILABILITY || !result.finding.matters())
-                continue;
-            List<Metric> measured = result.runs.orElseThrow().after().get(run).metrics();
-            return metrics.stream()
-                    .map(metric ->
-                            CORRECTED.contains(metric.id())
-                                    ? metric.id().of(metric.id().read(measured))
-                                    : metric)
-                    .toList();
-        }
-        return metrics;
-    }
-
-    /// A doubt remains as it is if the changed runs still have it, or cannot tell.
-    Settlement settlement() {
-        List<Doubt> refuted = new ArrayList<>();
-        List<Doubt> confirmed = new ArrayList<>();
-        for (Result result : results) {
-            List<Doubt> doubts = result.trial.suspicions();
-            if (doubts.isEmpty()) continue;
-            Comparison runs = result.runs.orElseThrow();
-            if (result.finding.matters()) {
-                Doubt doubt = doubts.getFirst();
-                confirmed.add(doubt.kind().about(doubt.subject(), result.finding.sentence()));
-                refuted.addAll(doubts.subList(1, doubts.size()));
-            } else if (runs.decidesAsMuch()
-                    && runs.after().stream().noneMatch(run -> Suspicions.hasAny(run, doubts)))
-                refuted.addAll(doubts);
-        }
-        return new Settlement(refuted, confirmed);
+        return first.settledBy(settlement);
     }
 
     public Answer addTo(Answer answer) {
@@ -125,9 +101,10 @@ public final class SecondRuns {
         List<String> advice = new ArrayList<>();
         List<String> details = new ArrayList<>();
         for (Result result : results) {
-            boolean isWarning = result.finding.matters() && !result.trial.suspicions().isEmpty();
-            if (!isRemedy(result.trial) && !isWarning)
-                (result.finding.matters() ? advice : details).add(result.finding.sentence());
+            if (isRemedy(result.trial)) continue;
+            // The finding of a trial that settles a doubt is in the verdict.
+            boolean isAdvice = result.finding.matters() && !result.trial.purpose().settles();
+            (isAdvice ? advice : details).add(result.finding.sentence());
         }
         for (Result result : remedies) {
             String sentence = result.finding.sentence();

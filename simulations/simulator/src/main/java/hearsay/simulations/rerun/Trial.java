@@ -1,7 +1,6 @@
 package hearsay.simulations.rerun;
 
 import hearsay.simulations.console.ShellQuoting;
-import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.runner.SeedResult;
 import java.util.List;
 import java.util.Map;
@@ -15,22 +14,23 @@ import java.util.stream.Collectors;
 /// @param runs the first runs whose seeds it repeats, as far as the budget allows
 /// @param minSeeds the seeds without which it is not worth running
 /// @param cost that of one of its runs, as a multiple of a first run
-/// @param suspicions the doubts that it confirms or refutes
 record Trial(
         Purpose purpose,
         SortedMap<String, String> settings,
         List<SeedResult> runs,
         int minSeeds,
         int cost,
-        List<Doubt> suspicions,
         Function<Comparison, Finding> judge) {
     enum Purpose {
-        AVAILABILITY,
-        DEFAULT,
+        LIBRARY,
         MODEL,
         ASSUMPTION,
         DURATION,
-        REMEDY
+        REMEDY;
+
+        boolean settles() {
+            return this == LIBRARY || this == MODEL;
+        }
     }
 
     /// @param matters whether the answer shows it without `--all`

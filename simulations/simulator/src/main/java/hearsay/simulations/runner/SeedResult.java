@@ -71,10 +71,6 @@ public record SeedResult(
                 Optional.of(RunSummary.of(result)));
     }
 
-    public SeedResult withMetrics(List<Metric> newMetrics) {
-        return new SeedResult(seed, failedVerdicts, newMetrics, hash, durationNanos, runSummary);
-    }
-
     /// Returns whether the run is inconclusive because it lacked something that the scenario
     /// requires.
     public boolean isInconclusive() {

@@ -2,14 +2,11 @@ package hearsay.simulations.scenario;
 
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
-import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.world.Location;
 import hearsay.simulations.world.ObservedNode;
 import hearsay.simulations.world.Original;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -78,28 +75,11 @@ final class ClusterModelReader {
         return model;
     }
 
-    /// A path on the command line is relative to the working directory. Releases up to 8fc7ff73a
-    /// looked only beside the scenario, so a file there still comes first.
+    /// A path on the command line is relative to the working directory.
     private static Path resolve(ScenarioSection world, String key, String scenario, String name) {
-        Path sibling = Path.of(scenario).resolveSibling(name);
-        return WorldSettings.isSetting(world.originOf(key)) && !Files.exists(sibling)
+        return WorldSettings.isSetting(world.originOf(key))
                 ? Path.of(name)
-                : sibling;
-    }
-
-    /// Returns a warning if a path on the command line could mean two files.
-    private static Optional<Doubt> findAmbiguousPath(
-            ScenarioSection world, String key, String scenario) {
-        if (!world.hasSingleValue(key) || !WorldSettings.isSetting(world.originOf(key)))
-            return Optional.empty();
-        String name = world.text(key, "");
-        Path chosen = resolve(world, key, scenario, name).toAbsolutePath().normalize();
-        Path other = Path.of(name).toAbsolutePath().normalize();
-        if (chosen.equals(other) || !Files.exists(other)) return Optional.empty();
-        return Optional.of(
-                Kind.INCOMPLETE_COPY.of(
-                        "The copy is made from the %s beside the scenario. For the one in the working directory, give its absolute path."
-                                .formatted(name)));
+                : Path.of(scenario).resolveSibling(name);
     }
 
     private static ClusterReader.Model validate(ClusterReader.Model model) {
@@ -135,27 +115,13 @@ final class ClusterModelReader {
 
     /// Adds the notes of a saved scenario, and those on what the input leaves open.
     static Original originalOf(
-            ClusterReader.Model model,
-            ScenarioSection world,
-            Duration nodeTimeout,
-            String scenario,
-            List<Doubt> otherNotes) {
+            ClusterReader.Model model, ScenarioSection world, List<Doubt> otherNotes) {
         List<Doubt> notes =
                 new ArrayList<>(world.lines("notes").stream().map(NoteSyntax::parse).toList());
         notes.addAll(model.original().notes());
         if (world.has("like") && !Original.ofNotes(notes).isCopy())
             notes.add(Kind.COPIED_INPUT.of("The world is a copy of your deployment."));
         notes.addAll(otherNotes);
-        if (model.group().isEmpty()
-                && !model.nodes().isEmpty()
-                && model.nodeTimeout().isEmpty()
-                && !world.has("node-timeout"))
-            notes.add(
-                    Kind.GUESSED_TIMEOUT.of(
-                            "The input does not show cluster-node-timeout, so the copy has %s. Redis' default is 15s. Set node-timeout."
-                                    .formatted(Quantities.of(nodeTimeout))));
-        for (String key : List.of("like", "places"))
-            findAmbiguousPath(world, key, scenario).ifPresent(notes::add);
         return model.original().withNotes(notes);
     }
 }

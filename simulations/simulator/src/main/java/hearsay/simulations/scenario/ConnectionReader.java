@@ -27,7 +27,7 @@ final class ConnectionReader {
         var defaults = ConnectionOptions.DEFAULT;
         ScenarioSection section = workload.section("connection");
         String name = section.text("name", defaults.name());
-        boolean resend = section.flag("resend", !runsCode && workload.has("retry"));
+        boolean resend = section.flag("resend", !runsCode && RetryReader.applies(workload));
         var onReadOnly = section.enumValue("on-readonly", defaults.onReadOnly());
         var timeout =
                 section.read(
@@ -37,7 +37,8 @@ final class ConnectionReader {
         Optional<LibraryOptions> library =
                 runsCode
                         ? Optional.empty()
-                        : LibraryReader.read(section, mode, workload.has("retry"), world);
+                        : LibraryReader.read(section, mode, RetryReader.applies(workload), world);
+        boolean isIdeal = !runsCode && LibraryReader.isOwn(section);
         section.close();
         if (resend && runsCode)
             section.errors()
@@ -51,7 +52,7 @@ final class ConnectionReader {
                             "only a managed primary has a reader address; expected world { managed {} }");
         return section.build(() ->
                         new ConnectionOptions(
-                                name, resend, onReadOnly, timeout, address, mode, library))
+                                name, resend, onReadOnly, timeout, address, mode, library, isIdeal))
                 .orElse(defaults);
     }
 
@@ -63,7 +64,9 @@ final class ConnectionReader {
 
     /// Returns the section with a leading comma, or "" for the defaults.
     static String format(ConnectionOptions options) {
-        return options.equals(ConnectionOptions.DEFAULT) ? "" : format(options, "");
+        return options.equals(ConnectionOptions.DEFAULT)
+                ? ""
+                : format(options, options.namesIdealClient() ? LibraryReader.format(options) : "");
     }
 
     /// Returns the section of a workload with `retry`.

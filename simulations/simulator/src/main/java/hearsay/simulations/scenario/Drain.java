@@ -36,11 +36,8 @@ public final class Drain {
     }
 
     /// Returns whether the faults must stay although the clients have stopped.
-    ///
-    /// @param deadlineNanos the last deadline of a request that was due but never sent
-    public boolean keepsFaults(long nowNanos, long deadlineNanos) {
-        if (faults.attempts().isEmpty()) return false;
-        return (nowNanos <= deadlineNanos && allowsRequests(nowNanos)) || awaitsFailover(nowNanos);
+    public boolean keepsFaults(long nowNanos) {
+        return !faults.attempts().isEmpty() && awaitsFailover(nowNanos);
     }
 
     /// A test without clients ends with its last step, so that the steps decide what is healed

@@ -11,8 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Parses and formats the keys of `connection` that describe the library of a workload with
-/// `retry`.
+/// Parses and formats the keys of `connection` that describe the library of a workload.
 ///
 /// ```
 /// connection { library = lettuce, offline-queue = yes, refresh = off, adaptive-refresh = yes }
@@ -37,10 +36,16 @@ final class LibraryReader {
     static Mode readMode(ScenarioSection section) {
         return section.enumValue(
                 "mode",
-                isOwn(section) ? Mode.SHARED : section.enumValue(LIBRARY, Library.LETTUCE).mode());
+                isOwn(section)
+                        ? Mode.SHARED
+                        : section.read(LIBRARY, Library.LETTUCE, Library::parse).mode());
     }
 
-    private static boolean isOwn(ScenarioSection section) {
+    static boolean isImitation(ScenarioSection section) {
+        return section.has(LIBRARY) && !isOwn(section);
+    }
+
+    static boolean isOwn(ScenarioSection section) {
         return section.text(LIBRARY, "").equals(OWN_CLIENT);
     }
 
@@ -48,8 +53,10 @@ final class LibraryReader {
             ScenarioSection section, Mode mode, boolean retries, WorldPlan world) {
         if (isOwn(section)) return Optional.empty();
         var library =
-                section.enumValue(
-                        LIBRARY, mode == Mode.POOLED ? Library.REDIS_PY : Library.LETTUCE);
+                section.read(
+                        LIBRARY,
+                        mode == Mode.POOLED ? Library.REDIS_PY : Library.LETTUCE,
+                        Library::parse);
         boolean hasSentinels = !world.sentinelPlan().isNone();
         // A pool that names no library leaves all retries to the application.
         int attempts =
@@ -67,9 +74,8 @@ final class LibraryReader {
                 section.read(REFRESH, Optional.empty(), ConnectionReader::parseTimeout);
         boolean adaptive = section.flag(ADAPTIVE, true);
         if (!retries) {
-            for (String key :
-                    List.of(LIBRARY, ATTEMPTS, POOL_SIZE, OFFLINE_QUEUE, REFRESH, ADAPTIVE))
-                refuse(section, key, "retry; for a single attempt, add retry.attempts = 1");
+            for (String key : List.of(ATTEMPTS, POOL_SIZE, OFFLINE_QUEUE, REFRESH, ADAPTIVE))
+                refuse(section, key, "a library, such as library = lettuce");
             return Optional.empty();
         }
         if (mode != library.mode())
@@ -99,7 +105,7 @@ final class LibraryReader {
 
     /// Returns the keys of a workload with `retry`, each with a leading comma.
     static String format(ConnectionOptions options) {
-        if (options.mode() == Mode.PER_REQUEST) return "";
+        if (options.mode() == Mode.PER_REQUEST && !options.namesIdealClient()) return "";
         return options.library()
                 .map(LibraryReader::formatLibrary)
                 .orElse(", library = " + OWN_CLIENT);
@@ -112,7 +118,7 @@ final class LibraryReader {
                         : Integer.toString(options.poolSize());
         return ", library = %s, %s, refresh = %s%s"
                 .formatted(
-                        ScenarioSection.keyword(options.kind()),
+                        options.kind().keyword(),
                         options.kind().mode() == Mode.POOLED
                                 ? "attempts = %s, pool-size = %s"
                                         .formatted(options.attempts(), poolSize)

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/// Keeps the tests of 6e5424234 working, in files without a [ScenarioFormat].
+/// Keeps the tests that 6e5424234 saved working.
 ///
 /// In that release, one node of `all replicas` met an `expect` of an event or a message, and `any
 /// replica` was saved as `all replicas`. Since then, each node must match, and 8fc7ff73a saves that
@@ -76,7 +76,7 @@ final class OldQuantifiers {
     /// Returns the scenario with `any` where its author meant that, and with a note if this was
     /// inferred.
     static Scenario convert(Scenario scenario, String text, String file) {
-        return scenario.hasSteps()
+        return scenario.hasSteps() && ScenarioFormat.isSavedLayout(text)
                 ? new OldQuantifiers(scenario).convert(text, new File(file))
                 : scenario;
     }
@@ -84,11 +84,6 @@ final class OldQuantifiers {
     private Scenario convert(String text, File file) {
         List<Step> converted = steps.stream().map(Step::withAnyForAll).toList();
         if (converted.equals(steps)) return scenario;
-        if (!ScenarioFormat.isSavedLayout(text))
-            return withInferred(
-                    IntStream.range(0, steps.size())
-                            .mapToObj(i -> withOneWinner(steps.get(i), i))
-                            .toList());
         Optional<Integer> recorded = recordedHashFormat(file);
         if (recorded.isPresent())
             return recorded.get() < FIRST_HASH_FORMAT_WITH_EACH
@@ -118,20 +113,6 @@ final class OldQuantifiers {
                         "The step in line %s is met by any one of its nodes, as in release 6e5424234, because the test could not pass otherwise. Write 'any' if you mean that, or add format = %s if each must match."
                                 .formatted(steps.get(i).line(), ScenarioFormat.CURRENT));
         return scenario.withSteps(converted).withNotes(Kind.WEAK_STEP.ofEach(notes));
-    }
-
-    /// In a file that a person wrote, `all` is taken at its word, but `replicas of slot 0` may name
-    /// the candidates of one election.
-    private Step withOneWinner(Step step, int index) {
-        if (step.action() instanceof Step.AnyOrder(var group))
-            return new Step(
-                    step.line(),
-                    new Step.AnyOrder(
-                            group.stream().map(each -> withOneWinner(each, index)).toList()),
-                    step.knownFailure());
-        return step.pattern().filter(pattern -> needsTwoWinnersInShard(pattern, index)).isPresent()
-                ? step.withAnyForAll()
-                : step;
     }
 
     private boolean cannotBeMetByEach(int index) {

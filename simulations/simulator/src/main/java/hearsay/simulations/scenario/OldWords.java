@@ -19,7 +19,7 @@ public final class OldWords {
     }
 
     static Config renameAll(Config scenario) {
-        return renameSay(renameKeywords(scenario));
+        return OldDefaults.renameWords(renameSay(renameKeywords(scenario)));
     }
 
     /// Renames the words that 6dde047e and earlier saved.

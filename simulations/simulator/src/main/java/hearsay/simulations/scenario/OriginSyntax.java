@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /// that a replay gives the same answer. It changes no value.
 ///
 /// ```
-/// origins { hearsay = [cluster-node-timeout], copy = [save], replaced { appendonly = yes } }
+/// origins { stock = [cluster-node-timeout], copy = [save], replaced { appendonly = yes } }
 /// ```
 final class OriginSyntax {
     private static final String REPLACED = "replaced";

@@ -29,8 +29,7 @@ public final class RealServers {
     private static final String OPTION = "--server";
 
     /// The values with which the model's own directives ask for nothing that a real server lacks.
-    private static final Map<String, String> NEUTRAL_DIRECTIVES =
-            Map.of("hearsay-rules", "redis");
+    private static final Map<String, String> NEUTRAL_DIRECTIVES = Map.of("hearsay-rules", "redis");
 
     private RealServers() {}
 

@@ -21,7 +21,6 @@ import hearsay.simulations.world.Host;
 import hearsay.simulations.world.World;
 import hearsay.simulations.world.WorldPlan;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
@@ -34,9 +33,6 @@ import java.util.stream.Stream;
 final class RecoveryWatch {
     /// With two detection timeouts, the time after which a failover is no longer expected.
     private static final long ELECTION_NANOS = 2_000_000_000;
-
-    /// The default cost of a connection is named if it could make up this share of all work.
-    private static final double DECISIVE_SHARE = 0.1;
 
     private final Scenario scenario;
     private final World world;
@@ -61,41 +57,12 @@ final class RecoveryWatch {
                 && scenario.programs().isEmpty();
     }
 
-    /// Returns the ways in which the scenario has spared the nodes. More load could not save a
-    /// service that stays down.
-    static List<Doubt> doubts(Scenario scenario, History history, RecoverySummary recovery) {
-        if (recovery.downCount() > 0) return List.of();
-        List<Doubt> doubts = new ArrayList<>();
-        if (history.dropped().total() > 0)
-            doubts.add(
-                    Kind.REDUCED_LOAD.of(
-                            "The clients dropped operations when their queue was full, which helps a service to recover. If yours do not, set queue = none."));
-        if (scenario.workloads().stream()
-                        .anyMatch(each -> each.hasIndependentArrivals() && each.retry().isEmpty())
-                && IntStream.range(0, history.size()).anyMatch(i -> !history.get(i).isOk()))
-            doubts.add(
-                    Kind.REDUCED_LOAD.of(
-                            "A workload without retry does not repeat an operation after its timeout. If your clients do, add retry."));
-        if (clientsOf(scenario) == Clients.INDEPENDENT
-                && !scenario.workloads().stream().allMatch(Workload::hasIndependentArrivals))
-            doubts.add(
-                    Kind.REDUCED_LOAD.of(
-                            "The clients of some workloads wait for each reply, so their part of the load falls when a node is slow. Give them independent arrivals."));
-        if (clientsOf(scenario) == Clients.INDEPENDENT)
-            describeUnlimitedNodes(scenario.world())
-                    .map(Kind.UNLIMITED_NODE::of)
-                    .ifPresent(doubts::add);
-        return doubts;
-    }
-
-    /// Returns a warning if the default cost of a connection may hide a collapse.
-    static Optional<Doubt> findAssumedCost(World world, RecoverySummary recovery) {
-        if (!recovery.worst().serves() || world.assumedCostShare() < DECISIVE_SHARE)
+    /// Returns a warning if the nodes have served some of the load for free. More load could not
+    /// save a service that stays down.
+    static Optional<Doubt> findUnlimitedNodes(Scenario scenario, RecoverySummary recovery) {
+        if (recovery.downCount() > 0 || clientsOf(scenario) != Clients.INDEPENDENT)
             return Optional.empty();
-        return Optional.of(
-                Kind.DECISIVE_DEFAULT.about(
-                        "capacity.connection",
-                        "The clients open many connections, whose default cost is that of four fast commands without TLS. Set world.capacity.connection."));
+        return describeUnlimitedNodes(scenario.world()).map(Kind.UNLIMITED_NODE::of);
     }
 
     private static Optional<String> describeUnlimitedNodes(WorldPlan plan) {

@@ -16,10 +16,15 @@ final class RetryReader {
 
     private RetryReader() {}
 
+    /// An application that only names its library calls it once for each request.
+    static boolean applies(ScenarioSection workload) {
+        return workload.has("retry") || LibraryReader.isImitation(workload.section("connection"));
+    }
+
     static Optional<RetryOptions> read(ScenarioSection workload, ConnectionOptions connection) {
         ScenarioSection section = workload.section("retry");
-        if (!workload.has("retry")) return Optional.empty();
-        int attempts = section.integer("attempts", 3);
+        if (!applies(workload)) return Optional.empty();
+        int attempts = section.integer("attempts", workload.has("retry") ? 3 : 1);
         var backoff = section.duration("backoff", Duration.ZERO);
         var maxBackoff = section.duration("max-backoff", Duration.ofMinutes(1));
         double jitter = section.fraction("jitter", 0.5);

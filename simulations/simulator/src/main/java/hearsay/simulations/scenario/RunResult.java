@@ -126,14 +126,12 @@ public record RunResult(
         doubts.addAll(workerGaps);
         doubts.addAll(steps.doubts());
         doubts.addAll(MemoryResults.doubts(scenario, memory));
-        if (load.isPresent())
-            doubts.addAll(RecoveryWatch.doubts(scenario, history, load.get().summary()));
+        load.flatMap(report -> RecoveryWatch.findUnlimitedNodes(scenario, report.summary()))
+                .ifPresent(doubts::add);
         findBusyNode(world, service.shards()).ifPresent(doubts::add);
         RunCoverageCheck.findRejectedClientFaults(testbed).ifPresent(doubts::add);
         if (Doubts.at(Level.INCONCLUSIVE, doubts).isEmpty())
             doubts.addAll(RunCoverageCheck.findUnmatchedClientFaults(testbed));
-        load.flatMap(report -> RecoveryWatch.findAssumedCost(world, report.summary()))
-                .ifPresent(doubts::add);
         int factor = world.loadScale().factor();
         if (factor > 1)
             metrics.replaceAll(
@@ -218,9 +216,9 @@ public record RunResult(
         return with(verdicts, Stream.concat(doubts.stream(), Stream.of(doubt)).toList());
     }
 
-    /// Returns a copy with the corrections of second runs.
-    public RunResult settledBy(Settlement newSettlement, List<Metric> newMetrics) {
-        return with(verdicts, doubts, newMetrics, load, newSettlement);
+    /// Returns a copy with the answers of second runs.
+    public RunResult settledBy(Settlement newSettlement) {
+        return with(verdicts, doubts, metrics, load, newSettlement);
     }
 
     /// Returns the real requests that each one in the history stands for.

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 /// Parses a [Scenario] from HOCON.
 ///
 /// ```
-/// format = 3                                             see ScenarioFormat
+/// format = 4                                             see ScenarioFormat
 /// about = "A master is killed; its replica takes over."
 /// parameters { timeout = 2s }
 /// world { node-timeout = ${timeout} }                    see WorldReader
@@ -166,7 +166,7 @@ public final class ScenarioFile {
         WorldPlan world =
                 study.equals(Optional.of(Study.MEMORY)) && !hasFormat && errors.count() == 0
                         ? SyncBuffer.of(FullCache.grow(stated, settings.keySet()))
-                                .warnIfDecisive(settings.keySet())
+                                .warnIfNarrow(settings.keySet())
                         : stated;
         var each = new EachTarget(world, root.text(Schedule.EACH, "").strip());
         List<Step> steps = StepReader.read(root, world, each);

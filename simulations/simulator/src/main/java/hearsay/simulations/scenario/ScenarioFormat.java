@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
 /// | 0, unstated | 8fc7ff73a and earlier | `retry` imitates a library; see also [OldWords] and [OldQuantifiers] |
 /// | 1 | 6cb25b603 | the world's age is drawn, and a pooled library makes attempts of its own |
 /// | 2 | 428715858 | a conversation has `commands`, and not `say` |
+/// | 3 | a1b81bd06 | the defaults are those of stock Redis; see [OldDefaults] |
 record ScenarioFormat(int number) {
     static final String KEY = "format";
 
@@ -31,7 +32,8 @@ record ScenarioFormat(int number) {
             List.of(
                     scenario -> keepOwnClient(OldWords.renameKeywords(scenario)),
                     scenario -> keepSingleAttempts(keepYoungWorld(scenario)),
-                    OldWords::renameSay);
+                    OldWords::renameSay,
+                    OldDefaults::state);
 
     static final int CURRENT = UPGRADES.size();
 
@@ -85,8 +87,7 @@ record ScenarioFormat(int number) {
                 "connection.attempts = 1");
     }
 
-    private static Config addToWorkloads(
-            Config scenario, Predicate<Config> condition, String setting) {
+    static Config addToWorkloads(Config scenario, Predicate<Config> condition, String setting) {
         if (!(scenario.root().get("workloads") instanceof ConfigList workloads)) return scenario;
         List<ConfigValue> upgraded = new ArrayList<>();
         for (ConfigValue value : workloads)

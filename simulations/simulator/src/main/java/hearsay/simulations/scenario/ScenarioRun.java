@@ -627,9 +627,7 @@ public final class ScenarioRun {
         while (workloadRunner.isBusy() && drain.allowsRequests(world.nanos()))
             world.runFor(STEP_NANOS);
         workloadRunner.stop();
-        long deadlineNanos = workloadRunner.backlogDeadlineNanos();
-        while (!isHealthy && drain.keepsFaults(world.nanos(), deadlineNanos))
-            world.runFor(SETTLE_POLL_NANOS);
+        while (!isHealthy && drain.keepsFaults(world.nanos())) world.runFor(SETTLE_POLL_NANOS);
         // A node that stalls for its last save exits afterwards, and the healing must start it.
         while (world.hosts().stream().anyMatch(Host::isStalled)
                 && drain.allowsRequests(world.nanos())) world.runFor(SETTLE_POLL_NANOS);

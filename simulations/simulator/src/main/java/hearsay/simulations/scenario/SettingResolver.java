@@ -8,10 +8,10 @@ import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.world.NodeOverrides;
 import hearsay.simulations.world.Origin;
+import hearsay.simulations.world.SentinelPlan;
 import hearsay.simulations.world.WorldConfig;
 import hearsay.simulations.world.WorldPlan;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -58,15 +58,16 @@ final class SettingResolver {
                         "node-timeout",
                         Quantities::parseDuration,
                         copy.nodeTimeout());
-        origins.putIfAbsent(WorldConfig.NODE_TIMEOUT, Origin.HEARSAY);
-        return chosen.orElse(WorldConfig.DEFAULT_TIMEOUT);
+        origins.putIfAbsent(WorldConfig.NODE_TIMEOUT, Origin.STOCK);
+        return chosen.orElse(WorldConfig.STOCK_NODE_TIMEOUT);
     }
 
-    /// The down-after time follows the scenario's node timeout, but not that of a copied server.
+    /// The down-after time follows a node timeout that the scenario states. Otherwise it is stock.
     Duration defaultDownAfter(Duration nodeTimeout) {
-        Origin origin = origins.getOrDefault(WorldConfig.NODE_TIMEOUT, Origin.HEARSAY);
-        origins.put(WorldConfig.DOWN_AFTER, origin.isOurs() ? origin : Origin.HEARSAY);
-        return origin == Origin.COPY ? WorldConfig.DEFAULT_TIMEOUT : nodeTimeout;
+        Origin origin = origins.getOrDefault(WorldConfig.NODE_TIMEOUT, Origin.STOCK);
+        boolean isStated = origin != Origin.STOCK && origin != Origin.COPY;
+        origins.put(WorldConfig.DOWN_AFTER, isStated ? origin : Origin.STOCK);
+        return isStated ? nodeTimeout : SentinelPlan.NONE.downAfter();
     }
 
     /// Returns the directives of a `redis-conf` section that do not yield to the copy.
@@ -138,12 +139,6 @@ final class SettingResolver {
                 .forEach(name -> origins.putIfAbsent(name, Origin.STOCK));
         origins.keySet().retainAll(settings.keySet());
         origins.values().removeIf(origin -> origin == Origin.USER);
-        // A timeout that was edited in a saved scenario is no longer the default.
-        if (!plan.nodeTimeout().equals(WorldConfig.DEFAULT_TIMEOUT))
-            origins.remove(WorldConfig.NODE_TIMEOUT, Origin.HEARSAY);
-        if (!List.of(WorldConfig.DEFAULT_TIMEOUT, plan.nodeTimeout())
-                .contains(plan.detectionTimeout()))
-            origins.remove(WorldConfig.DOWN_AFTER, Origin.HEARSAY);
         return plan.withConfig(new WorldConfig(plan.directives(), origins, findReplaced(plan)));
     }
 
@@ -181,12 +176,7 @@ final class SettingResolver {
 
     private boolean wins(String name, ScenarioSection section, String key, boolean isCopied) {
         var source = section.originOf(key);
-        // If the user sets only some parameters of a directive, the answer must name the study's
-        // others.
-        boolean hasStudysParts =
-                fileOrigin == Origin.STUDY && !isCopied && WorldSettings.isComposed(source);
-        if (WorldSettings.isSetting(source))
-            origins.put(name, hasStudysParts ? Origin.STUDY : Origin.USER);
+        if (WorldSettings.isSetting(source)) origins.put(name, Origin.USER);
         else if (isCopied && fileOrigin.yieldsToCopy()) return false;
         else origins.put(name, saved.origins().getOrDefault(name, fileOrigin));
         return true;

@@ -62,13 +62,8 @@ public enum Study {
         if (study.isEmpty()) return scenario.criteria().with(user);
         Criteria all = scenario.criteria().with(user);
         List<Limit> own = user.withoutReplaced(scenario.criteria().limits());
-        // Programs find a limit in JSON by its index, and only the memory study was released with
-        // limits.
-        var ordered =
-                study.get() == MEMORY
-                        ? Stream.of(own, user.limits())
-                        : Stream.of(user.limits(), own);
-        return all.withLimits(ordered.flatMap(List::stream).distinct().toList());
+        return all.withLimits(
+                Stream.concat(user.limits().stream(), own.stream()).distinct().toList());
     }
 
     /// Returns the criteria for one limit of any scenario. No number of seeds establishes a worst

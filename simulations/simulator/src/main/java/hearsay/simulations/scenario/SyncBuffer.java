@@ -17,9 +17,6 @@ import java.util.stream.Stream;
 /// @param softBytes 0 for no limit
 public record SyncBuffer(WorldPlan world, long hardBytes, long softBytes, long softSeconds) {
 
-    private static final long STOCK_SOFT_BYTES = 64 << 20;
-    private static final long STOCK_SOFT_SECONDS = 60;
-
     /// The factor by which a sync may take longer than at the assumed speeds without a warning.
     private static final int SLOWDOWN = 2;
 
@@ -42,35 +39,21 @@ public record SyncBuffer(WorldPlan world, long hardBytes, long softBytes, long s
         return (Math.min(hard, soft) + bytesOnReplica()) / data().writes();
     }
 
-    /// Returns the world with a warning if its sync may succeed only by a default of the memory
-    /// study.
+    /// Returns the world with a warning if its sync succeeds only at about the assumed speed.
     ///
     /// @param settings the names of the user's settings
-    WorldPlan warnIfDecisive(Set<String> settings) {
+    WorldPlan warnIfNarrow(Set<String> settings) {
         double syncSeconds = FullSyncTime.of(world).toMillis() / 1e3;
-        boolean lacksSoftLimit =
-                softBytes == 0
-                        && softSeconds == STOCK_SOFT_SECONDS
-                        && !settings.contains("soft-limit");
-        var stock = new SyncBuffer(world, hardBytes, STOCK_SOFT_BYTES, STOCK_SOFT_SECONDS);
-        if (lacksSoftLimit && stock.lastsSeconds() < Math.min(syncSeconds, lastsSeconds()))
-            return warn(
-                    "soft-limit",
-                    "The soft limit is off. Redis' 64mb for 60 s may make this sync loop. Switch yours off too, or set soft-limit.");
         boolean assumesSpeed =
                 data().rates().snapshot() == DataRates.DEFAULT.snapshot()
                         && !settings.contains("world.data.snapshot");
-        if (assumesSpeed
-                && syncSeconds <= lastsSeconds()
-                && SLOWDOWN * syncSeconds > lastsSeconds())
-            return warn(
-                    "world.data.snapshot",
-                    "At half the assumed speed, this sync loops. Paste INFO after a BGSAVE, or set world.data.snapshot.");
-        return world;
-    }
-
-    private WorldPlan warn(String subject, String text) {
-        return world.withNotes(List.of(Kind.DECISIVE_DEFAULT.about(subject, text)));
+        if (!assumesSpeed
+                || syncSeconds > lastsSeconds()
+                || SLOWDOWN * syncSeconds <= lastsSeconds()) return world;
+        return world.withNotes(
+                List.of(
+                        Kind.NARROW_MARGIN.of(
+                                "At half the assumed speed, this sync loops. Paste INFO after a BGSAVE, or set world.data.snapshot.")));
     }
 
     /// A replica of Redis 8 takes a part of the stream during the sync, by default up to the hard

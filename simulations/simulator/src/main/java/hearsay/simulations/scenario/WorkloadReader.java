@@ -94,11 +94,11 @@ final class WorkloadReader {
         INDEPENDENT
     }
 
-    /// Waiting for replies and dropping operations both relieve an overloaded server. A scenario
-    /// about overload must ask for them, or a default would fake its recovery.
+    /// Dropping operations relieves an overloaded server. A scenario about overload must ask for
+    /// that, or a default would fake its recovery.
     private static int readQueue(ScenarioSection section, double rate, WorldPlan world) {
-        boolean retries = section.has("retry");
-        var arrivals = retries && rate > 0 ? Arrivals.INDEPENDENT : Arrivals.AFTER_REPLY;
+        boolean retries = RetryReader.applies(section);
+        var arrivals = rate > 0 ? Arrivals.INDEPENDENT : Arrivals.AFTER_REPLY;
         if (section.enumValue("arrivals", arrivals) == Arrivals.AFTER_REPLY) return 0;
         if (section.text("queue", retries || world.hasCapacity() ? NO_LIMIT : "").equals(NO_LIMIT))
             return Workload.UNBOUNDED_QUEUE;
@@ -145,7 +145,7 @@ final class WorkloadReader {
                             workload.queue() == Workload.UNBOUNDED_QUEUE
                                     ? NO_LIMIT
                                     : Integer.toString(workload.queue()));
-        else if (workload.retry().isPresent()) text.append(", arrivals = after-reply");
+        else text.append(", arrivals = after-reply");
         var changes = new StringJoiner(", ", ", rate-changes = [", "]").setEmptyValue("");
         for (var change : workload.rateChanges())
             changes.add(

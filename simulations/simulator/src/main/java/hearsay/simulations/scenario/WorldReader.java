@@ -33,11 +33,11 @@ import java.util.stream.Stream;
 ///
 /// ```
 /// world {
-///   masters = 3, replicas = 1, node-timeout = 2s, first-port = 7000, nat = no
+///   masters = 3, replicas = 1, node-timeout = 15s, first-port = 7000, nat = no
 ///   machines = 3, zones = a b c        default: one machine per process
 ///   nodes { 7000 { slots = 0-9999 } }  see NodesReader
 ///   like = "nodes.txt"                 see ClusterModelReader
-///   version = redis-7.2
+///   version = redis-7.2.11
 ///   rules = redis                      or a class; see RulesPlan
 ///   heartbeats = exact                 or fast, the default from 80 nodes
 ///   redis-conf { appendonly = yes }    see DirectiveReader
@@ -47,10 +47,10 @@ import java.util.stream.Stream;
 ///   }
 ///   disk { sync = 1ms, flush = 30s, file-system = ext4 }
 ///   clocks { offset = 0s, drift = 0 }
-///   managed { down-after = 2s, old-connections = close, endpoint = relay }
+///   managed { down-after = 30s, old-connections = close, endpoint = relay }
 ///   data = 20gb, dns {}, kubernetes {}    see PlatformReader
 ///   sentinels {
-///     count = 0, quorum = 1, down-after = 2s, failover-timeout = 3m, parallel-syncs = 1
+///     count = 0, quorum = 1, down-after = 30s, failover-timeout = 3m, parallel-syncs = 1
 ///     priorities = [100, 100], clients-know = 1, machines = [], zones = []
 ///     sentinel-conf = []               see DirectiveReader
 ///   }
@@ -187,9 +187,7 @@ final class WorldReader {
         var platform =
                 PlatformReader.read(world, data.plan(), sentinelCount == 0 && !world.has("managed"))
                         .withRules(world.read(RulesPlan.KEY, defaults.rules(), RulesPlan::parse))
-                        .copying(
-                                ClusterModelReader.originalOf(
-                                        model, world, nodeTimeout, scenario, notes));
+                        .copying(ClusterModelReader.originalOf(model, world, notes));
         world.close();
 
         int masterCount =

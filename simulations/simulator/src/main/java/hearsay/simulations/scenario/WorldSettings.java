@@ -50,11 +50,6 @@ public final class WorldSettings {
         return origin.description().matches("(merge of (.*,)?)?--set .*");
     }
 
-    /// Returns whether a value is a concatenation of parts from several sources.
-    static boolean isComposed(ConfigOrigin origin) {
-        return origin.description().startsWith("merge of ");
-    }
-
     /// @param fileOrigin that of the scenario's own values
     static Config apply(
             Config scenario, Origin fileOrigin, Map<String, String> settings, Config parameters) {
@@ -91,10 +86,18 @@ public final class WorldSettings {
         List<ConfigValue> changed = new ArrayList<>();
         for (ConfigValue workload : workloads)
             changed.add(
-                    workload instanceof ConfigObject object
+                    workload instanceof ConfigObject object && takes(object, key)
                             ? object.toConfig().withValue(key, newValue).root()
                             : workload);
         return scenario.withValue(WORKLOADS, ConfigValueFactory.fromIterable(changed));
+    }
+
+    /// The code of a program chooses its own library.
+    private static boolean takes(ConfigObject workload, String key) {
+        ConfigValue kind = workload.get("kind");
+        return !key.equals("connection.library")
+                || kind == null
+                || !ProgramReader.isProgram(String.valueOf(kind.unwrapped()));
     }
 
     /// Spells out `capacity = 500`, which a setting of another key in that section would replace.

@@ -138,22 +138,6 @@ public final class Downtime {
                         + Durations.formatMillis(high));
     }
 
-    /// Returns whether one outage lasted from when a request was due until its deadline.
-    boolean blocks(Request request) {
-        long until = seen.lastEndAt(request.dueNanos());
-        return until > request.deadlineNanos() || until >= horizonNanos;
-    }
-
-    boolean isVacantAt(long nanos) {
-        return vacant.overlaps(nanos, nanos);
-    }
-
-    /// Only a vacancy is the same for all clients and keys.
-    OutageSamples sample(
-            Spans fatal, List<Request> requests, boolean isOfReads, SelectiveFaults faults) {
-        return new OutageSamples(vacant, fatal, requests, isOfReads, faults::isActiveAt);
-    }
-
     private void addGap(Gap gap) {
         long from = gap.fromNanos();
         long tested = gap.testedUntilNanos();
@@ -209,7 +193,7 @@ public final class Downtime {
 
     /// Returns whether a vacancy explains a failure. A request takes a moment to arrive, and its
     /// error to return.
-    boolean isExplained(Request failure) {
+    private boolean isExplained(Request failure) {
         long tested = Gap.testedUntil(failure);
         return vacant.overlaps(
                 Math.max(failure.sentNanos(), tested - MIN_ONGOING_NANOS), tested + Gap.MIN_NANOS);

@@ -43,24 +43,6 @@ public enum LossCause {
         return callsForFailover() || this == ORDERED || this == CLUSTER_DOWN;
     }
 
-    /// Returns whether the master may serve reads meanwhile, whatever its configuration.
-    boolean sparesReads() {
-        return switch (this) {
-            case ORDERED, WRITES_PAUSED, NOREPLICAS, OOM, MISCONF, READONLY -> true;
-            case DOWN,
-                    PAUSED,
-                    CUT_OFF,
-                    IMPAIRED,
-                    CLUSTER_DOWN,
-                    UNREACHABLE,
-                    STALLED,
-                    LOADING,
-                    BUSY,
-                    UNKNOWN ->
-                    false;
-        };
-    }
-
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }

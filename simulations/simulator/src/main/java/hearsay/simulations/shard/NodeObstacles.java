@@ -1,20 +1,15 @@
 package hearsay.simulations.shard;
 
 import hearsay.node.server.Conditions.Condition;
-import hearsay.simulations.fault.Fault.Partition;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.nemesis.FaultScheduler.Attempt;
-import hearsay.simulations.shard.ServiceEffect.Hit;
 import hearsay.simulations.shard.ServiceEffect.HitsRequests;
 import hearsay.simulations.shard.ServiceEffect.Isolates;
 import hearsay.simulations.shard.ServiceEffect.Plain;
-import hearsay.simulations.shard.ServiceEffect.SlowsSync;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 
 /// The obstacles to a node's service that the event log does not show. They follow from the
 /// injected faults, and from the state of modelled nodes.
@@ -63,19 +58,6 @@ final class NodeObstacles {
         return found;
     }
 
-    List<ClientSplit> clientSplits() {
-        List<ClientSplit> splits = new ArrayList<>();
-        for (Attempt attempt : attempts)
-            if (ServiceEffect.of(attempt).equals(new Isolates(Partition.Clients.BOTH_SIDES)))
-                splits.add(
-                        new ClientSplit(
-                                attempt.nanos(),
-                                Math.min(faults.endNanosOf(attempt), faults.healedNanos()),
-                                findNodes(port -> isTarget(port, attempt)),
-                                findNodes(port -> isOnOtherSide(port, attempt))));
-        return splits;
-    }
-
     /// Returns whether a fault without an end has taken a master from its peers by some time. A
     /// partition does so too if it is aimed at the side of the successor.
     boolean isLostForGood(int port, int successor, long nanos) {
@@ -98,21 +80,6 @@ final class NodeObstacles {
                 .filter(each -> each.nanos() <= nanos && nanos < faults.endNanosOf(each))
                 .filter(each -> isTarget(port, each) && !each.injection().target().isLink())
                 .anyMatch(each -> ServiceEffect.of(each) == Plain.DROPS_ALL_PACKETS);
-    }
-
-    /// Returns whether a request can be slower because others are sent at the same time.
-    boolean limitsThroughput() {
-        return world.hasCapacity()
-                || attempts.stream()
-                        .filter(each -> !each.injection().target().isLink())
-                        .map(ServiceEffect::of)
-                        .anyMatch(NodeObstacles::queuesRequests);
-    }
-
-    private static boolean queuesRequests(ServiceEffect effect) {
-        return effect == Plain.THROTTLES
-                || effect instanceof SlowsSync
-                || (effect instanceof HitsRequests hits && hits.hit() == Hit.QUEUES);
     }
 
     private boolean keepsClientsFrom(int port, Attempt attempt) {
@@ -140,13 +107,6 @@ final class NodeObstacles {
     private static boolean isOnOtherSide(int port, Attempt attempt) {
         var target = attempt.injection().target();
         return !isTarget(port, attempt) && (!target.isLink() || target.others().contains(port));
-    }
-
-    private List<String> findNodes(IntPredicate hasPort) {
-        return IntStream.rangeClosed(world.firstPort(), world.lastPort())
-                .filter(hasPort)
-                .mapToObj(Integer::toString)
-                .toList();
     }
 
     private static LossCause causeOf(Condition condition) {

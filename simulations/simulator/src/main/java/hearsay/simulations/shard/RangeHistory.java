@@ -3,7 +3,6 @@ package hearsay.simulations.shard;
 import hearsay.gossip.model.SlotSet;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.Request;
-import hearsay.simulations.column.Selection;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.shard.ShardHistory.Vacancy;
@@ -12,10 +11,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// The service that one range of slots got within the scenario.
@@ -24,37 +21,27 @@ public final class RangeHistory {
     private final ShardHistory.Range range;
     private final List<Vacancy> vacancies = new ArrayList<>();
     private final Downtime downtime;
-    private final Downtime readDowntime;
-    private final OutageSamples writeSamples;
-    private final OutageSamples readSamples;
-
-    private final Map<String, Spans> fatalByKey;
-
-    private final SortedMap<String, Long> errors = new TreeMap<>();
+    private final SortedMap<String, Long> errors;
 
     /// @param writes the writes that were sent to it, or its reads if the application never writes
-    /// @param failedOrSlow the requests to it that failed or were slow
+    /// @param failures the requests to it that were sent and failed
     RangeHistory(
             ShardHistory shards,
             ShardHistory.Range range,
             List<Request> writes,
-            List<Request> reads,
-            List<Request> failedOrSlow,
+            List<Request> failures,
+            SortedMap<String, Long> errors,
             SelectiveFaults selective,
             BlindSpots blindSpots) {
         this.range = range;
+        this.errors = errors;
         for (Vacancy vacancy : range.vacancies())
             vacancy.within(shards.startNanos(), shards.healedNanos())
                     .flatMap(part -> confirm(part, writes))
                     .ifPresent(vacancies::add);
-        List<Request> unexplained = unexplainedFailures(failedOrSlow);
-        fatalByKey = selective.findFatalTimesByKey(unexplained);
-        for (Vacancy suspected : selective.suspectVacancies(unexplained, shards))
+        for (Vacancy suspected : selective.suspectVacancies(unexplained(failures), shards))
             if (stopsAll(suspected, writes)) vacancies.add(suspected);
         vacancies.sort(Comparator.comparingLong(Vacancy::fromNanos));
-        var fatal = new Spans();
-        for (Vacancy vacancy : vacancies)
-            if (isFatal(vacancy, shards)) fatal.add(vacancy.fromNanos(), vacancy.untilNanos());
         downtime =
                 new Downtime(
                         shards,
@@ -62,21 +49,6 @@ public final class RangeHistory {
                         writes,
                         selective::hasPicked,
                         blindSpots.of(range.tenures(), writes));
-        List<Vacancy> withoutReads =
-                vacancies.stream()
-                        .filter(each -> !each.cause().sparesReads())
-                        .filter(each -> successesIn(each, reads).findFirst().isEmpty())
-                        .toList();
-        readDowntime = new Downtime(shards, withoutReads, reads, selective::hasPicked, List.of());
-        writeSamples =
-                downtime.sample(
-                        fatal, Selection.of(failedOrSlow, this::appliesToWrites), false, selective);
-        readSamples =
-                readDowntime.sample(
-                        new Spans(),
-                        Selection.of(failedOrSlow, RangeHistory::appliesToReads),
-                        true,
-                        selective);
     }
 
     public SlotSet slots() {
@@ -102,22 +74,6 @@ public final class RangeHistory {
         return Collections.unmodifiableSortedMap(errors);
     }
 
-    void countError(Request request) {
-        errors.merge(request.error(), request.count(), Long::sum);
-    }
-
-    boolean blocks(Request request) {
-        return (request.writes() ? downtime : readDowntime).blocks(request);
-    }
-
-    /// Returns whether a request would not have survived the outage in which it was due.
-    boolean loses(Request request) {
-        long due = request.dueNanos();
-        if (!request.writes()) return readSamples.isFatalAt(due);
-        Spans ofKey = fatalByKey.get(request.operation().key());
-        return (ofKey != null && ofKey.covers(due, due)) || writeSamples.isFatalAt(due);
-    }
-
     JsonObject toJson(ScenarioClock clock) {
         var counts = new JsonObject();
         errors.forEach(counts::put);
@@ -132,43 +88,17 @@ public final class RangeHistory {
                 .put("errors", counts);
     }
 
-    private List<Request> unexplainedFailures(List<Request> requests) {
+    private List<Request> unexplained(List<Request> failures) {
         var vacant = new Spans();
         vacancies.forEach(each -> vacant.add(each.fromNanos(), each.untilNanos()));
-        return requests.stream()
-                .filter(each ->
-                        !each.outcome().isServed()
-                                && !vacant.overlaps(each.sentNanos(), each.endNanos()))
+        return failures.stream()
+                .filter(each -> !vacant.overlaps(each.sentNanos(), each.endNanos()))
                 .toList();
-    }
-
-    /// A write would have met the timeout of a read's connection too.
-    private boolean appliesToWrites(Request sample) {
-        return sample.writes()
-                || (sample.connectionTimeoutNanos().isPresent()
-                        && downtime.isVacantAt(sample.endNanos()));
-    }
-
-    /// A read is repeated when its connection breaks, but otherwise fares as a write does.
-    private static boolean appliesToReads(Request sample) {
-        return !sample.writes()
-                || sample.outcome().isServed()
-                || sample.timedOutInFlight()
-                || sample.wasBeingRetried();
     }
 
     private static boolean stopsAll(Vacancy vacancy, List<Request> requests) {
         return successesIn(vacancy, requests).findFirst().isEmpty()
                 && endedIn(vacancy, requests).stream().anyMatch(each -> !each.outcome().isServed());
-    }
-
-    private static boolean isFatal(Vacancy vacancy, ShardHistory shards) {
-        return switch (vacancy.cause()) {
-            case NOREPLICAS, OOM, MISCONF, BUSY -> true;
-            case PAUSED, STALLED, CUT_OFF ->
-                    !shards.isMasterAt(vacancy.master(), vacancy.untilNanos());
-            default -> false;
-        };
     }
 
     /// A log may lack the line that ends a vacancy, but a write that the master has acknowledged

@@ -1,21 +1,16 @@
 package hearsay.simulations.shard;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import hearsay.node.fault.ClientFaultRule;
-import hearsay.node.keyspace.Glob;
 import hearsay.simulations.check.Request;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.nemesis.FaultScheduler;
-import hearsay.simulations.shard.ServiceEffect.Hit;
 import hearsay.simulations.shard.ServiceEffect.HitsRequests;
 import hearsay.simulations.shard.ShardHistory.Vacancy;
 import hearsay.simulations.testbed.Fact;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
@@ -48,16 +43,8 @@ final class SelectiveFaults {
             return !findHitNodes(request).isEmpty();
         }
 
-        boolean selectsKey(String key) {
-            return Glob.matches(rule().filter().key().getBytes(UTF_8), key.getBytes(UTF_8));
-        }
-
         boolean hitsEveryMatch() {
             return effect.hitsEveryMatch();
-        }
-
-        boolean breaksConnections() {
-            return effect.hit() == Hit.BREAKS_CONNECTION;
         }
 
         boolean picksRequests() {
@@ -110,45 +97,12 @@ final class SelectiveFaults {
         return suspected;
     }
 
-    /// Returns the times of the faults that fail every write to some keys, as these failures show.
-    Map<String, Spans> findFatalTimesByKey(List<Request> failures) {
-        Map<String, Spans> times = new TreeMap<>();
-        for (Request failure : failures) {
-            if (!failure.writes() || failure.wasBeingRetried()) continue;
-            String key = failure.operation().key();
-            for (Window window : windows)
-                if (window.hitsEveryMatch() && window.selectsKey(key) && window.hasHit(failure))
-                    times.computeIfAbsent(key, _ -> new Spans())
-                            .add(window.fromNanos, window.untilNanos);
-        }
-        return times;
-    }
-
     long countHits(ClientFaultRule rule, long fromNanos) {
         return windows.stream()
                 .filter(each -> each.fromNanos == fromNanos && each.rule().equals(rule))
                 .mapToLong(each -> each.nodesByHit.size())
                 .max()
                 .orElse(0);
-    }
-
-    /// Returns the end of the faults that broke a request's connection, or [ShardHistory#OPEN]. A
-    /// later request would have found the connection closed, even if this one learned that late.
-    long closedByNanos(Request failure) {
-        return windows.stream()
-                .filter(each ->
-                        each.hitsEveryMatch() && each.breaksConnections() && each.hasHit(failure))
-                .mapToLong(Window::untilNanos)
-                .max()
-                .orElse(ShardHistory.OPEN);
-    }
-
-    boolean isActiveAt(long nanos) {
-        return windows.stream()
-                .anyMatch(each ->
-                        each.hitsEveryMatch()
-                                && each.fromNanos <= nanos
-                                && nanos < each.untilNanos);
     }
 
     /// Returns whether a fault picked a request by its key, by a count or at random. Its failure

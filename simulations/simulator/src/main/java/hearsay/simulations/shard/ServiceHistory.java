@@ -14,7 +14,6 @@ import hearsay.simulations.world.Host;
 import hearsay.simulations.world.World;
 import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -28,26 +27,13 @@ import java.util.stream.Collectors;
 /// It lasts from time 0 of the scenario until the final healing, by which every request has ended.
 public final class ServiceHistory {
 
-    /// The result of a request for the availability.
-    public enum Fate {
-        /// It succeeded by its deadline.
-        SUCCEEDED,
-        /// It was late or unsent only because its client was busy. Its slot was served in time.
-        WAITED,
-        /// It failed, or would have failed had its client sent it when it was due.
-        FAILED
-    }
-
     private final List<EventLogEntry> entries;
     private final ShardHistory shards;
     private final ReplicaHistory replicas;
 
-    private final boolean limitsThroughput;
     private final List<RangeHistory> ranges = new ArrayList<>();
 
     private final List<Request> requests;
-    private final Fate[] fates;
-    private final BitSet estimated = new BitSet();
     private final ClientFailures clientFailures;
     private final long dueCount;
     private final long slowestWriteNanos;
@@ -57,44 +43,29 @@ public final class ServiceHistory {
             ShardHistory shards,
             ReplicaHistory replicas,
             RequestLog log,
-            NodeObstacles obstacles,
             SelectiveFaults selective,
             BlindSpots blindSpots) {
         this.entries = entries;
         this.shards = shards;
         this.replicas = replicas;
 
-        limitsThroughput = obstacles.limitsThroughput();
-        var index = new RequestIndex(log, shards, selective, obstacles.clientSplits());
+        var index = new RequestIndex(log, shards);
         for (int i = 0; i < shards.ranges().size(); i++) {
-            List<Request> reads = index.readsOf(i);
-            List<Request> writes = index.hasWrites() ? index.writesOf(i) : reads;
+            List<Request> writes = index.hasWrites() ? index.writesOf(i) : index.readsOf(i);
             ranges.add(
                     new RangeHistory(
                             shards,
                             shards.ranges().get(i),
                             writes,
-                            reads,
-                            index.failedOrSlowOf(i),
+                            index.failuresOf(i),
+                            index.errorsOf(i),
                             selective,
                             blindSpots));
         }
         dueCount = index.dueCount();
         slowestWriteNanos = index.slowestWriteNanos();
-        var due = index.due();
-        requests = due;
-        fates = new Fate[due.size()];
+        requests = index.due();
         clientFailures = index.clientFailures();
-        for (int i = 0; i < fates.length; i++) {
-            fates[i] = Fate.SUCCEEDED;
-            if (index.isPromptSuccess(due.sourceIndex(i))) continue;
-            Request request = due.get(i);
-            fates[i] = judge(request, index);
-            estimated.set(
-                    i,
-                    wasHeldBackLong(request, fates[i])
-                            && !ranges.get(index.rangeOf(request)).blocks(request));
-        }
     }
 
     /// @param hosts the nodes of a simulated world; empty for real processes
@@ -113,7 +84,6 @@ public final class ServiceHistory {
                 ShardTracker.of(unhealed, world, obstacles, faults),
                 ReplicaHistory.of(entries),
                 history.requests(),
-                obstacles,
                 selective,
                 new BlindSpots(world, faults, selective, !hosts.isEmpty()));
     }
@@ -181,24 +151,6 @@ public final class ServiceHistory {
         return slowestWriteNanos;
     }
 
-    /// @param request an index in [#requests]
-    public Fate fateOf(int request) {
-        return fates[request];
-    }
-
-    /// Returns whether a request was held back, so that only another run could show its fate.
-    ///
-    /// @param request an index in [#requests]
-    public boolean isEstimated(int request) {
-        return estimated.get(request);
-    }
-
-    /// Returns whether requests that [waited][Fate#WAITED] might have overloaded the service, had
-    /// they been sent in time.
-    public boolean limitsThroughput() {
-        return limitsThroughput;
-    }
-
     public JsonObject toJson(ScenarioClock clock) {
         SortedMap<String, Long> sums = new TreeMap<>();
         for (RangeHistory range : ranges)
@@ -211,28 +163,5 @@ public final class ServiceHistory {
                 .put("healedNanos", clock.nanos(shards.healedNanos()))
                 .put("ranges", ranges.stream().map(each -> each.toJson(clock)).toList())
                 .put("errors", errors);
-    }
-
-    private Fate judge(Request request, RequestIndex index) {
-        RangeHistory range = ranges.get(index.rangeOf(request));
-        boolean isServed = request.outcome().isServed();
-        if (!isServed && request.wasSent()) range.countError(request);
-        if (!isServed && (request.wasSent() || !request.isUnfinished())) return Fate.FAILED;
-        if (request.wasHeldBack()
-                && (range.loses(request) || index.viewOf(request, range).loses(request)))
-            return Fate.FAILED;
-        if (isServed && request.endNanos() <= request.deadlineNanos()) return Fate.SUCCEEDED;
-        if (range.blocks(request)) return Fate.FAILED;
-        boolean wasSlow =
-                request.endNanos() - request.sentNanos()
-                        > request.deadlineNanos() - request.dueNanos();
-        return wasSlow || index.viewOf(request, range).blocks(request) ? Fate.FAILED : Fate.WAITED;
-    }
-
-    /// Even without a fault, a request may be due a moment before the previous reply arrives.
-    private static boolean wasHeldBackLong(Request request, Fate fate) {
-        if (!request.wasSent()) return request.isUnfinished();
-        return request.sentNanos() - request.dueNanos()
-                > (fate == Fate.SUCCEEDED ? Gap.MIN_NANOS : 0);
     }
 }

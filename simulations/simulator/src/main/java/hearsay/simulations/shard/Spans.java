@@ -31,10 +31,6 @@ final class Spans {
         return lastEndAt(untilNanos) >= Math.max(0, fromNanos);
     }
 
-    boolean covers(long fromNanos, long untilNanos) {
-        return lastEndAt(fromNanos) > untilNanos;
-    }
-
     /// Passes on the start and the end of each span, in order.
     void forEach(BiConsumer<Long, Long> action) {
         endsByStart.forEach(action);

@@ -23,10 +23,10 @@ final class ScenarioList {
                     "choose-node-timeout",
                     "reshard",
                     "rolling-restart",
-                    "resync-after-cut",
+                    "master-returns-empty",
                     "aof-everysec-crash",
                     "sentinel-failover",
-                    "sentinel-split-brain",
+                    "sentinel-split",
                     "lock-failover");
 
     private ScenarioList() {}

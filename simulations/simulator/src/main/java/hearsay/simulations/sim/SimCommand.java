@@ -299,7 +299,7 @@ public final class SimCommand implements Callable<Integer> {
     private int runKnownBug(KnownBugRunner run) throws Exception {
         CommandOptions.refuse(spec, "a museum scenario", "--limit");
         if (seeds != null) {
-            CommandOptions.ignore(
+            CommandOptions.refuse(
                     spec, "a museum scenario with --seeds", "--report", "--watch", "--all");
             return run.runSeeds(seeds.toRange(1), runner(), Optional.ofNullable(outputDirectory));
         }

@@ -267,6 +267,16 @@ abstract class AbstractClient implements OperationExecutor {
         return history.size() - 1;
     }
 
+    @Override
+    public final boolean isWatching() {
+        return inFlight.stream().anyMatch(CompareAndSet.class::isInstance);
+    }
+
+    @Override
+    public final void onUnconfirmed(int position) {
+        history.setUnconfirmed(position);
+    }
+
     final History history() {
         return history;
     }

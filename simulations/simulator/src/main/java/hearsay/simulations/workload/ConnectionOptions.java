@@ -17,6 +17,7 @@ import java.util.Optional;
 /// @param address the address of a managed primary that reads are sent to
 /// @param mode whether requests share a connection
 /// @param library the library that a workload with `retry` imitates; empty for Hearsay's own client
+/// @param namesIdealClient whether the scenario asks for Hearsay's own client by name
 public record ConnectionOptions(
         String name,
         boolean resend,
@@ -24,7 +25,8 @@ public record ConnectionOptions(
         Optional<Duration> socketTimeout,
         Address address,
         Mode mode,
-        Optional<LibraryOptions> library) {
+        Optional<LibraryOptions> library,
+        boolean namesIdealClient) {
 
     public static final ConnectionOptions DEFAULT =
             new ConnectionOptions(
@@ -34,7 +36,8 @@ public record ConnectionOptions(
                     Optional.empty(),
                     Address.PRIMARY,
                     Mode.SHARED,
-                    Optional.empty());
+                    Optional.empty(),
+                    false);
 
     /// The reaction to a READONLY error.
     public enum OnReadOnly {
@@ -79,7 +82,7 @@ public record ConnectionOptions(
     public ConnectionOptions withPoolSize(int size) {
         var resized = library.map(options -> options.withPoolSize(size));
         return new ConnectionOptions(
-                name, resend, onReadOnly, socketTimeout, address, mode, resized);
+                name, resend, onReadOnly, socketTimeout, address, mode, resized, namesIdealClient);
     }
 
     ConnectionSettings applyTo(ConnectionSettings settings) {
@@ -88,6 +91,8 @@ public record ConnectionOptions(
 
     Ports applyTo(Ports ports) {
         Links links = ports.links();
+        Optional<KeepAlive> keepAlive = library.flatMap(options -> options.kind().keepAlive());
+        if (keepAlive.isPresent()) links = keepAlive.get().applyTo(links, ports.loop());
         if (onReadOnly == OnReadOnly.RECONNECT) links = new ReconnectOnReadOnly(links);
         if (socketTimeout.isPresent())
             links = new SocketTimeout(links, ports.loop(), socketTimeout.get().toNanos());

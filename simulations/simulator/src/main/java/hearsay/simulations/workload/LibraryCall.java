@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class LibraryCall implements Answer {
 
     private static final RequestFailure NO_CONNECTION =
-            RequestFailure.of(Kind.GAVE_UP, "timed out; last error: no connection");
+            RequestFailure.of(Kind.REPORTED, "timed out; last error: no connection");
 
     private static final byte[][] ASKING = {ValueCodec.ascii("ASKING")};
 
@@ -30,6 +30,9 @@ final class LibraryCall implements Answer {
 
     /// `retryDelayOnFailover`, `retryDelayOnClusterDown` and `retryDelayOnTryAgain` of ioredis.
     private static final long REROUTE_MILLIS = 100;
+
+    /// The sleep of redis-py after TRYAGAIN.
+    private static final long TRY_AGAIN_MILLIS = 50;
 
     /// The operation that awaits the result of a call.
     interface Caller {
@@ -188,6 +191,10 @@ final class LibraryCall implements Answer {
             case "MOVED", "ASK" -> redirect(from.endpoint(), error);
             case "CLUSTERDOWN", "TRYAGAIN" -> {
                 context.count(ErrorKind.valueOf(error.code()));
+                if (context.library().isRedisPy() && error.code().equals("TRYAGAIN")) {
+                    tryAgain(error);
+                    return;
+                }
                 if (context.library().isRedisPy()) masters.onError();
                 if (context.library() == Library.IOREDIS && masters.isCluster())
                     rerouteLater(RequestFailure.of(error));
@@ -204,6 +211,13 @@ final class LibraryCall implements Answer {
         }
     }
 
+    /// redis-py repeats the command as it follows a redirection, with pauses after half of them.
+    private void tryAgain(Reply.Failure error) {
+        if (!masters.isCluster() || ++redirections >= MAX_REDIRECTIONS)
+            fail(RequestFailure.of(error));
+        else context.after(redirections > MAX_REDIRECTIONS / 2 ? TRY_AGAIN_MILLIS : 0, this::route);
+    }
+
     private void retryOrFail(Reply.Failure error) {
         retries.afterError(error.code())
                 .ifPresentOrElse(this::routeAfter, () -> fail(RequestFailure.of(error)));
@@ -218,7 +232,8 @@ final class LibraryCall implements Answer {
         }
         isAsking = error.code().equals("ASK");
         if (!isAsking) masters.onMoved(slot(), target);
-        channels.accept(target, this);
+        if (retries.tryRedirect()) channels.accept(target, this);
+        else fail(RequestFailure.of(error));
     }
 
     /// Returns null for a malformed redirection, which the fault `error-reply` can send.

@@ -33,7 +33,7 @@ record LibraryConnector(
 
     static final RequestFailure NO_REPLY =
             RequestFailure.of(
-                    RequestFailure.Kind.TIMED_OUT_IN_FLIGHT,
+                    RequestFailure.Kind.REPORTED,
                     "timed out; last error: no reply (it may have been executed)");
 
     /// The default of both Lettuce and ioredis.
@@ -69,7 +69,7 @@ record LibraryConnector(
                                     library.sendsExpiredCommands(isCluster)
                                             ? NO_TIMEOUT_MILLIS
                                             : settings.commandTimeoutMillis());
-                    case JEDIS, REDIS_PY, REDIS_PY_8 -> withOneTimeout(settings);
+                    case JEDIS, REDIS_PY, REDIS_PY_8_1, REDIS_PY_7 -> withOneTimeout(settings);
                 };
         whenDone(
                 Connection.open(node, timeouts, ports)
@@ -100,14 +100,13 @@ record LibraryConnector(
     private CompletionStage<Connection> prepare(Connection opened, boolean expectsMaster) {
         CompletionStage<Reply> handshake =
                 switch (library) {
-                    case LETTUCE ->
+                    case LETTUCE, JEDIS ->
                             greet(opened, HELLO).thenCompose(_ -> greet(opened, NAME, VERSION));
                     case IOREDIS ->
                             greet(opened, HELLO, NAME, VERSION)
                                     .thenCompose(_ -> awaitReady(opened, expectsMaster));
-                    case JEDIS -> greet(opened, NAME, VERSION);
-                    case REDIS_PY -> greet(opened, NAME).thenCompose(_ -> greet(opened, VERSION));
-                    case REDIS_PY_8 ->
+                    case REDIS_PY_7 -> greet(opened, NAME).thenCompose(_ -> greet(opened, VERSION));
+                    case REDIS_PY, REDIS_PY_8_1 ->
                             greet(opened, HELLO)
                                     .thenCompose(_ -> greet(opened, MAINTENANCE))
                                     .thenCompose(_ -> greet(opened, NAME))

@@ -48,10 +48,7 @@ public record LibraryOptions(
                 kind == Library.JEDIS
                         ? timeout.toMillis()
                         : IntStream.range(1, attempts)
-                                .mapToLong(count ->
-                                        Math.max(
-                                                Library.CLUSTER_DOWN_MILLIS,
-                                                kind.backoffMillis(count, 1)))
+                                .mapToLong(count -> kind.longestPauseMillis(count))
                                 .sum();
         return timeout.multipliedBy(attempts).plusMillis(pauses);
     }

@@ -28,7 +28,9 @@ final class LibraryRetries {
         if (!countFailure()) return Optional.empty();
         if (context.library() == Library.JEDIS) return pauseOfJedis();
         return Optional.of(
-                isCluster ? new Pause(0, true, false) : new Pause(drawBackoff(), false, true));
+                isCluster
+                        ? new Pause(clusterBackoff(), true, false)
+                        : new Pause(drawBackoff(), false, true));
     }
 
     /// Jedis throws every error reply at once.
@@ -38,7 +40,21 @@ final class LibraryRetries {
         if (!isRepeated || !countFailure()) return Optional.empty();
         return Optional.of(
                 new Pause(
-                        isCluster ? Library.CLUSTER_DOWN_MILLIS : drawBackoff(), isCluster, false));
+                        isCluster ? Library.CLUSTER_DOWN_MILLIS + clusterBackoff() : drawBackoff(),
+                        isCluster,
+                        false));
+    }
+
+    /// Returns whether the call may follow a redirection, which uses up an attempt in Jedis.
+    boolean tryRedirect() {
+        if (context.library() != Library.JEDIS) return true;
+        consecutiveFailures = 0;
+        return countFailure();
+    }
+
+    /// Before 8.2, the cluster client of redis-py ignores its backoff.
+    private long clusterBackoff() {
+        return context.library() == Library.REDIS_PY ? drawBackoff() : 0;
     }
 
     private boolean countFailure() {

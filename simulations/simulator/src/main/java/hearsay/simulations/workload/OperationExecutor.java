@@ -33,10 +33,16 @@ interface OperationExecutor {
     /// Returns the name of the node at the other end of a connection.
     String nodeName(Connection connection);
 
-    /// Whether writes are to be confirmed by WAIT.
-    default boolean usesWait() {
-        return false;
+    /// Returns the number of replicas that WAIT must confirm for each write; 0 for no WAIT.
+    default int waitReplicas() {
+        return 0;
     }
+
+    /// Returns whether a pending operation of this client uses WATCH.
+    boolean isWatching();
+
+    /// Records that WAIT has not confirmed the write at a position of the history.
+    void onUnconfirmed(int position);
 
     default byte[][] waitCommand() {
         throw new IllegalStateException("no replica is waited for");

@@ -11,6 +11,8 @@ import hearsay.simulations.check.Attempts;
 import hearsay.simulations.check.ClientCall;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.OperationOutcome;
+import hearsay.simulations.check.RedisReply;
+import hearsay.simulations.check.Request;
 import hearsay.simulations.check.RequestFailure;
 import hearsay.simulations.check.RequestLog;
 import java.util.List;
@@ -157,7 +159,9 @@ class PendingOperation implements hearsay.client.routing.Outcome, LibraryCall.Ca
 
     final void complete(OperationOutcome outcome, Connection from) {
         boolean needsWait =
-                call.writes() && outcome instanceof OperationOutcome.Ok && worker.usesWait();
+                call.writes()
+                        && outcome instanceof OperationOutcome.Ok
+                        && worker.waitReplicas() > 0;
         long now = worker.nanos();
         if (!needsWait) {
             complete(outcome, now, worker.nodeName(from));
@@ -248,7 +252,13 @@ class PendingOperation implements hearsay.client.routing.Outcome, LibraryCall.Ca
                             completedNanos,
                             outcome,
                             node));
-            if (!outcome.isServed()) pending.waitFailure = outcome;
+            boolean isConfirmed =
+                    outcome instanceof OperationOutcome.Ok(RedisReply.Number(long replicas))
+                            && replicas >= worker.waitReplicas();
+            if (!isConfirmed) {
+                pending.waitFailure = outcome.isServed() ? Request.UNCONFIRMED : outcome;
+                worker.onUnconfirmed(pending.position);
+            }
             worker.onCompleted(pending);
         }
     }

@@ -49,8 +49,7 @@ final class PooledChannel implements NodeChannel {
 
     @Override
     public void send(LibraryCall call) {
-        if (context.library() == Library.REDIS_PY_8
-                && activeCount >= context.options().poolSize()) {
+        if (context.library().isRedisPy8() && activeCount >= context.options().poolSize()) {
             call.fail(
                     RequestFailure.of(RequestFailure.Kind.REPORTED, "the connection pool is full"));
             return;

@@ -33,8 +33,8 @@ final class RegisterGenerator implements OperationGenerator {
         if (variant == 0)
             return new PendingOperation(
                     worker, name, ClientCall.GETSET, value, GETSET, bytes, text);
-        // WATCH state is per connection, so other commands in a pipeline would interfere.
-        if (variant == 1 && keys.canWatch())
+        // WATCH state is per connection, so a pipeline or a second transaction would interfere.
+        if (variant == 1 && keys.canWatch() && !worker.isWatching())
             return new CompareAndSet(worker, name, bytes, value, text);
         return new PendingOperation(worker, name, ClientCall.SET, value, SET, bytes, text);
     }

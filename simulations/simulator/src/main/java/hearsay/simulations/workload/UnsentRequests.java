@@ -21,7 +21,6 @@ final class UnsentRequests {
     private final History history;
     private final long timeLimitNanos;
     private final RandomGenerator rng = new SplittableRandom(0);
-    private long backlogDeadlineNanos;
 
     UnsentRequests(Workload workload, KeyNames keys, History history) {
         this.workload = workload;
@@ -39,17 +38,11 @@ final class UnsentRequests {
             long untilNanos,
             OperationOutcome outcome) {
         long total = arrivals.countBetween(fromNanos, untilNanos) * workload.pipeline();
-        if (total > 0)
-            backlogDeadlineNanos = Math.max(backlogDeadlineNanos, untilNanos + timeLimitNanos);
         long step = Math.ceilDiv(total, MAX_SAMPLES);
         for (long done = 0; done < total; done += step) {
             long dueNanos = arrivals.advance(fromNanos, (double) done / workload.pipeline());
             add(client, dueNanos, outcome, Math.min(step, total - done));
         }
-    }
-
-    long backlogDeadlineNanos() {
-        return backlogDeadlineNanos;
     }
 
     /// Records a pipeline for which the queue has no room.

@@ -59,7 +59,6 @@ final class WorkloadClient extends AbstractClient {
         this.workload = workload;
         this.generator = generator;
         this.unsent = unsent;
-        if (workload.connection().isShared()) history.requests().setSharesConnection(number);
         timeLimitNanos = workload.timeLimitNanos();
         this.onSetupDone = onSetupDone;
         this.endNanos = endNanos;
@@ -178,8 +177,8 @@ final class WorkloadClient extends AbstractClient {
     }
 
     @Override
-    public boolean usesWait() {
-        return workload.waitReplicas() > 0;
+    public int waitReplicas() {
+        return workload.waitReplicas();
     }
 
     @Override
@@ -211,17 +210,28 @@ final class WorkloadClient extends AbstractClient {
         dueNanos = untilNanos;
     }
 
+    private boolean hasRequestsLeft() {
+        return dueNanos < endNanos && (workload.rate() > 0 || nanos() < endNanos);
+    }
+
+    @Override
+    boolean isBusy() {
+        return super.isBusy() || (hasBegun && !isClosed() && hasRequestsLeft());
+    }
+
     private void advanceDueTime() {
         dueNanos = arrivals.advance(dueNanos, 0.5 + rng().nextDouble());
     }
 
+    /// A client that is behind at the end still sends the requests that can meet their deadlines.
     private void scheduleNext() {
-        if (Math.max(dueNanos, nanos()) >= endNanos) {
-            abandonBacklog();
+        if (nanos() >= endNanos)
+            abandonRequestsBefore(nanos() - timeLimitNanos, OperationOutcome.PENDING);
+        if (!hasRequestsLeft()) {
             if (isIdle()) close();
             return;
         }
-        var _ = schedule(dueNanos - nanos(), sendTask);
+        var _ = schedule(Math.max(0, dueNanos - nanos()), sendTask);
     }
 
     private void sendPipeline() {

@@ -30,7 +30,6 @@ public final class WorkloadRunner {
     private final List<OperationGenerator> generators = new ArrayList<>();
     private final List<AbstractClient> clients = new ArrayList<>();
     private final List<ChannelSubscriber> subscribers = new ArrayList<>();
-    private final List<UnsentRequests> backlogs = new ArrayList<>();
 
     /// The clients that need not wait for a workload's setup.
     private final List<AbstractClient> toOpen = new ArrayList<>();
@@ -81,7 +80,6 @@ public final class WorkloadRunner {
             var unsent =
                     new UnsentRequests(
                             workload, OperationGenerators.names(workload, suffix), history);
-            backlogs.add(unsent);
             toOpen.add(addClients(workload, generator, unsent, startNanos, endNanos));
             switch (workload.kind()) {
                 case PUBSUB -> addSubscribers(workload, suffix, startNanos, endNanos);
@@ -112,11 +110,6 @@ public final class WorkloadRunner {
     public boolean isBusy() {
         return clients.stream().anyMatch(AbstractClient::isBusy)
                 || subscribers.stream().anyMatch(ChannelSubscriber::isListening);
-    }
-
-    /// Returns the last deadline of a request that a stopped client has not sent; 0 if it sent all.
-    public long backlogDeadlineNanos() {
-        return backlogs.stream().mapToLong(UnsentRequests::backlogDeadlineNanos).max().orElse(0);
     }
 
     /// Brings the end of all workloads forward to now. Operations in flight may complete.

@@ -29,10 +29,6 @@ public record CapacityPlan(
     /// TLS, accepting and closing one takes the CPU time of about four GETs.
     static final int CONNECTION_REQUESTS = 4;
 
-    /// Four GETs on a slow machine. A lower capacity is due to the commands, and not to the
-    /// machine.
-    private static final long MAX_DEFAULT_CONNECTION_NANOS = 100_000;
-
     /// A plan that declares nothing.
     public static final CapacityPlan NONE = of(OptionalDouble.empty());
 
@@ -66,11 +62,9 @@ public record CapacityPlan(
 
     /// Returns the time that an application's connection takes.
     public long connectionNanos() {
-        long assumed =
-                Math.min(
-                        Math.round(1e9 * shareOf(CONNECTION_REQUESTS)),
-                        MAX_DEFAULT_CONNECTION_NANOS);
-        return connection.map(Duration::toNanos).orElse(assumed);
+        return connection
+                .map(Duration::toNanos)
+                .orElseGet(() -> Math.round(1e9 * shareOf(CONNECTION_REQUESTS)));
     }
 
     /// Returns the share of a node's time that so many requests a second take.

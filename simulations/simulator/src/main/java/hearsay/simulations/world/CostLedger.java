@@ -20,8 +20,6 @@ final class CostLedger {
 
     private final LoadScale scale;
     private boolean hasHiddenRejection;
-    private long spentNanos;
-    private long assumedNanos;
 
     CostLedger(LoadScale scale) {
         this.scale = scale;
@@ -38,19 +36,6 @@ final class CostLedger {
 
     boolean hasHiddenRejection() {
         return hasHiddenRejection;
-    }
-
-    void recordSpent(long nanos) {
-        spentNanos += nanos;
-    }
-
-    void recordAssumed(long nanos) {
-        if (!isWaived) assumedNanos += nanos;
-    }
-
-    /// See [World#assumedCostShare].
-    double assumedShare() {
-        return (double) assumedNanos / Math.max(1, spentNanos);
     }
 
     void declare(CapacityPlan plan) {

@@ -11,11 +11,9 @@ import hearsay.node.link.LinkListener.Incoming;
 import hearsay.node.link.Links;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The credentials with which the simulator's clients and tools log in to the nodes.
@@ -38,12 +36,19 @@ public record Login(String user, String password) {
             return new Login(
                     valueOf(directives, "masteruser", "primaryuser"),
                     valueOf(directives, "masterauth", "primaryauth"));
-        for (String line : WorldPlan.valuesOf(directives.getOrDefault("user", ""))) {
+        return ofDefaultUser(
+                WorldPlan.valuesOf(directives.getOrDefault("user", "")),
+                valueOf(directives, "requirepass"));
+    }
+
+    /// Returns the login for a server with these `user` lines and this `requirepass`.
+    public static Login ofDefaultUser(List<String> userLines, String requirepass) {
+        for (String line : userLines) {
             List<String> rules = WorldPlan.wordsOf(line);
             if (rules.indexOf("default") == 0)
                 return rules.containsAll(List.of("on", "nopass")) ? NONE : OWN;
         }
-        return new Login("", valueOf(directives, "requirepass"));
+        return new Login("", requirepass);
     }
 
     /// Returns the login with which a real server is asked for its status.
@@ -55,69 +60,20 @@ public record Login(String user, String password) {
                 : new Login("", valueOf(directives, "requirepass"));
     }
 
-    /// Returns the lines of redis.conf that let the simulator log in, and a replica too if the
-    /// scenario does not say how.
+    /// Returns the line of redis.conf that lets the simulator log in, if the scenario has users.
     static String nodeDirectives(WorldPlan plan, int port) {
-        String text =
-                plan.directivesOf(port).containsKey("user")
-                        ? "user %s on >%s ~* &* +@all\n".formatted(OWN.user, OWN.password)
-                        : "";
-        return lacksReplicaLogin(plan)
-                ? text + ofClients(plan).toLines("masteruser", "masterauth")
-                : text;
-    }
-
-    /// Returns the lines of sentinel.conf that let a Sentinel log in, if the scenario has none.
-    static String sentinelDirectives(WorldPlan plan, String master) {
-        return lacksSentinelLogin(plan)
-                ? ofClients(plan)
-                        .toLines("sentinel auth-user " + master, "sentinel auth-pass " + master)
+        return plan.directivesOf(port).containsKey("user")
+                ? "user %s on >%s ~* &* +@all\n".formatted(OWN.user, OWN.password)
                 : "";
     }
 
-    /// Returns a sentence for each login that was added, because the same files would not work on
-    /// real servers.
     static List<Doubt> doubts(WorldPlan plan) {
-        var doubts = new ArrayList<Doubt>();
-        if (plan.directivesOf(plan.firstPort()).containsKey("user"))
-            doubts.add(
-                    Kind.UNLIKE_STOCK.about(
-                            "user " + OWN.user,
-                            "The simulator added the user %s, as which its clients and tools can log in."
-                                    .formatted(OWN.user)));
-        if (plan.replicaCount() > 0 && lacksReplicaLogin(plan))
-            doubts.add(
-                    Kind.ADDED_PASSWORD.about(
-                            "masterauth",
-                            "The replicas were given a masterauth, which the scenario lacks. Check that yours have one, and add it."));
-        if (!plan.sentinelPlan().isNone() && lacksSentinelLogin(plan))
-            doubts.add(
-                    Kind.ADDED_PASSWORD.about(
-                            "auth-pass",
-                            "The Sentinels were given an auth-pass, which the scenario lacks. Check that yours have one, and add it."));
-        return doubts;
-    }
-
-    /// A scenario that gives one node a login means the others to have none.
-    private static boolean lacksReplicaLogin(WorldPlan plan) {
-        return isSupplied(plan)
-                && IntStream.rangeClosed(plan.firstPort(), plan.lastPort())
-                        .mapToObj(plan::directivesOf)
-                        .noneMatch(each ->
-                                each.containsKey("masterauth") || each.containsKey("primaryauth"));
-    }
-
-    private static boolean lacksSentinelLogin(WorldPlan plan) {
-        return isSupplied(plan)
-                && plan.sentinelPlan().options().stream()
-                        .noneMatch(option -> option.startsWith("auth-pass"));
-    }
-
-    /// The test kit writes its own logins, and a copy has those of its deployment.
-    private static boolean isSupplied(WorldPlan plan) {
-        return plan.platform().loopback().isEmpty()
-                && !plan.platform().original().isCopy()
-                && !ofClients(plan).password.isEmpty();
+        if (!plan.directivesOf(plan.firstPort()).containsKey("user")) return List.of();
+        return List.of(
+                Kind.SIMPLIFICATION.about(
+                        "user " + OWN.user,
+                        "The simulator added the user %s, as which its clients and tools can log in."
+                                .formatted(OWN.user)));
     }
 
     private static String valueOf(Map<String, String> directives, String... names) {
@@ -126,15 +82,8 @@ public record Login(String user, String password) {
                 .reduce("", (_, later) -> later);
     }
 
-    private String toLines(String userDirective, String passwordDirective) {
-        return (user.isEmpty() ? "" : userDirective + " " + quote(user) + "\n")
-                + passwordDirective
-                + " "
-                + quote(password)
-                + "\n";
-    }
-
-    private static String quote(String word) {
+    /// Returns a word as redis.conf has it.
+    public static String quote(String word) {
         return ConfigTokenizer.quote(new String(word.getBytes(UTF_8), ISO_8859_1));
     }
 

@@ -4,8 +4,6 @@ package hearsay.simulations.world;
 public enum Origin {
     /// The server's own default.
     STOCK,
-    /// A default in which Hearsay differs from the server.
-    HEARSAY,
     /// The example value of a built-in study.
     STUDY,
     /// The deployment that `like` copies.
@@ -17,10 +15,5 @@ public enum Origin {
 
     public boolean yieldsToCopy() {
         return compareTo(COPY) < 0;
-    }
-
-    /// Returns whether Hearsay has chosen the value, so that the user may not know it.
-    public boolean isOurs() {
-        return this == HEARSAY || this == STUDY || this == BUILT_IN;
     }
 }

@@ -2,7 +2,6 @@ package hearsay.simulations.world;
 
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
-import hearsay.simulations.testbed.OwnDefaults;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,9 +30,7 @@ final class PlanDoubts {
                     Kind.SIMPLIFICATION.about(
                             "capacity",
                             "Without world.capacity, the clients' commands take no time, so there is no overload."));
-        // The test kit has defaults of its own, and names them itself.
-        if (plan.platform().loopback().isEmpty())
-            doubts.addAll(SettingDoubts.of(plan, OwnDefaults.NONE));
+        doubts.addAll(SettingDoubts.of(plan));
         doubts.addAll(Login.doubts(plan));
         doubts.addAll(ModelledDirectives.doubts(plan));
         return doubts;

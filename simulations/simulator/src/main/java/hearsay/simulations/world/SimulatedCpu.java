@@ -253,7 +253,6 @@ final class SimulatedCpu implements CommandCosts, TimedLoop.Owner, TurnComponent
     private void spend(long nanos) {
         if (ledger.isWaived()) return;
         spentNanos += nanos;
-        ledger.recordSpent(nanos);
         loop.spend(nanos);
         ledger.recordRound(loop.roundNanos());
     }
@@ -306,9 +305,6 @@ final class SimulatedCpu implements CommandCosts, TimedLoop.Owner, TurnComponent
         double weight = connectionWeight(address);
         long nanos = Math.round(weight * plan.connectionNanos());
         spend(nanos + declaredNanosDuring(nanos));
-        if (plan.connection().isEmpty())
-            ledger.recordAssumed(
-                    Math.round(weight * CapacityPlan.CONNECTION_REQUESTS * requestNanos));
         if (weight > 1 && countRealClients() > server.settings().network().maxclients())
             ledger.recordHiddenRejection();
     }

@@ -215,12 +215,6 @@ public final class World implements AutoCloseable {
         return costLedger.hasHiddenRejection();
     }
 
-    /// Returns the time that connections without a declared cost would take at four requests each,
-    /// relative to all work.
-    public double assumedCostShare() {
-        return costLedger.assumedShare();
-    }
-
     /// Returns the overflow that has stopped this world.
     public Optional<QueueOverflow> queueOverflow() {
         return costLedger.overflow();
@@ -335,7 +329,6 @@ public final class World implements AutoCloseable {
                                     plan.masterName(group),
                                     infrastructure.configuredHost(master),
                                     master.port()));
-            masters.append(Login.sentinelDirectives(plan, plan.masterName(group)));
         }
         for (int i = 0; i < plan.sentinelPlan().sentinels(); i++) {
             int port = SentinelPlan.FIRST_PORT + i;
@@ -365,8 +358,7 @@ public final class World implements AutoCloseable {
     /// Returns the redis-conf directives that also apply to Sentinels.
     private String sentinelDirectives() {
         var parsedLines = new StringBuilder();
-        for (String name :
-                List.of("hearsay-version", "hearsay-rules")) {
+        for (String name : List.of("hearsay-version", "hearsay-rules")) {
             String value = plan.directives().get(name);
             if (value == null) continue;
             // Without its name, a further value would be a directive of its own.
@@ -712,7 +704,7 @@ public final class World implements AutoCloseable {
         text.append("port ").append(host.port()).append('\n');
         text.append("bind ").append(host.address().ip()).append('\n');
         text.append("cluster-port ").append(host.address().busPort()).append('\n');
-        text.append("protected-mode no\n").append(formatDirectives(WorldConfig.DEFAULTS));
+        text.append("protected-mode no\n");
         if (isCluster()) text.append("cluster-enabled yes\n");
         text.append("cluster-node-timeout ").append(plan.nodeTimeout().toMillis()).append('\n');
         text.append(infrastructure.announceDirectives(host.address()));

@@ -4,15 +4,13 @@ import hearsay.node.config.StockConfig;
 import hearsay.simulations.testbed.OwnDefaults;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// The directives that all nodes of a world share, and the origin of each setting. Settings have
 /// their names in redis.conf and sentinel.conf.
 ///
-/// @param directives in addition to [#DEFAULTS]; one that occurs several times has a line for each
-///   value
+/// @param directives one that occurs several times has a line for each value
 /// @param origins of the settings that the user did not write
 /// @param replaced the values of a copied deployment that the world does not have
 public record WorldConfig(
@@ -26,13 +24,8 @@ public record WorldConfig(
     public static final String PARALLEL_SYNCS = "parallel-syncs";
     public static final String QUORUM = "quorum";
 
-    /// The default of the node timeout, and thus of the Sentinels' down-after time.
-    public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(2);
-
-    /// The directives with which every simulated node starts, in the order of its redis.conf.
-    public static final SortedMap<String, String> DEFAULTS =
-            Collections.unmodifiableSortedMap(
-                    new TreeMap<>(Map.of("save", "\"\"", "rdb-del-sync-files", "yes")).reversed());
+    /// The `cluster-node-timeout` of stock Redis.
+    public static final Duration STOCK_NODE_TIMEOUT = Duration.ofSeconds(15);
 
     static final WorldConfig EMPTY =
             new WorldConfig(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
@@ -50,11 +43,5 @@ public record WorldConfig(
         var newOrigins = new TreeMap<>(origins);
         newOrigins.remove(StockConfig.canonicalName(directive));
         return new WorldConfig(newDirectives, newOrigins, replaced);
-    }
-
-    WorldConfig withOrigin(String name, Origin origin) {
-        var newOrigins = new TreeMap<>(origins);
-        newOrigins.put(name, origin);
-        return new WorldConfig(directives, newOrigins, replaced);
     }
 }

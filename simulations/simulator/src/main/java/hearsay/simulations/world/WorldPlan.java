@@ -62,10 +62,7 @@ public record WorldPlan(
 
     /// The default plan: three masters with a replica each, as `hearsay up` creates them, on a
     /// fault-free local network.
-    public static final WorldPlan DEFAULT =
-            of(3, 1, WorldConfig.DEFAULT_TIMEOUT)
-                    .withConfig(
-                            WorldConfig.EMPTY.withOrigin(WorldConfig.NODE_TIMEOUT, Origin.HEARSAY));
+    public static final WorldPlan DEFAULT = of(3, 1, WorldConfig.STOCK_NODE_TIMEOUT);
 
     public WorldPlan {
         long nodeCount = members.masters() * (1L + members.replicas());
@@ -109,7 +106,7 @@ public record WorldPlan(
                 sentinelPlan.isNone()
                         ? new Standalone(replicas)
                         : new Monitored(1, replicas, sentinelPlan),
-                Duration.ofSeconds(15));
+                WorldConfig.STOCK_NODE_TIMEOUT);
     }
 
     /// Returns the nodes of this plan, without their settings and their environment.
@@ -158,7 +155,6 @@ public record WorldPlan(
     /// addresses and from the stock values that nothing sets.
     public SortedMap<String, String> settingsOf(int port) {
         SortedMap<String, String> settings = new TreeMap<>();
-        settings.putAll(WorldConfig.DEFAULTS);
         settings.put(WorldConfig.NODE_TIMEOUT, Long.toString(nodeTimeout.toMillis()));
         if (isCluster()) settings.put("cluster-enabled", "yes");
         if (members instanceof Monitored monitored)
@@ -174,8 +170,6 @@ public record WorldPlan(
         String name = StockConfig.canonicalName(setting);
         Origin recorded = config.origins().get(name);
         if (recorded != null) return recorded;
-        if (WorldConfig.DEFAULTS.containsKey(name) && !directives().containsKey(name))
-            return Origin.HEARSAY;
         return settingsOf(firstPort).containsKey(name) ? Origin.USER : Origin.STOCK;
     }
 
@@ -212,10 +206,11 @@ public record WorldPlan(
 
     /// Returns the name of the version that modelled nodes have, unless they set their own.
     public String modelVersion() {
-        return directives().getOrDefault("hearsay-version", ServerVersion.DEFAULT.id());
+        String stated = directives().getOrDefault("hearsay-version", ServerVersion.DEFAULT.id());
+        return ServerVersion.fromId(stated).map(ServerVersion::id).orElse(stated);
     }
 
-    /// Names what the nodes run, such as `the model of redis-7.2` or `Valkey 9.1.0`.
+    /// Names what the nodes run, such as `the model of redis-7.2.11` or `Valkey 9.1.0`.
     public String describeServers() {
         return describePrograms() + describeRules();
     }
@@ -654,7 +649,7 @@ public record WorldPlan(
     }
 
     public List<SavePoint> savePointsOf(int port) {
-        String lines = Objects.requireNonNull(settingsOf(port).get("save"));
+        String lines = settingsOf(port).getOrDefault("save", stock().get("save").orElseThrow());
         return SavePoint.parse(valuesOf(lines).stream().map(WorldPlan::wordsOf).toList());
     }
 }

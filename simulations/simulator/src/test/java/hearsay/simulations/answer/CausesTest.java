@@ -3,8 +3,8 @@ package hearsay.simulations.answer;
 import static hearsay.simulations.rerun.AdviceFixture.advice;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
@@ -71,6 +71,6 @@ class CausesTest {
                 workloads = [{ kind = sets, reads = 0, rate = 20, retry.attempts = 1 }]
                 """
                         .formatted(world, faults);
-        return ScenarioRun.of(ScenarioFile.read(text, "test.conf", new TreeMap<>()), 1);
+        return ScenarioRun.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
     }
 }

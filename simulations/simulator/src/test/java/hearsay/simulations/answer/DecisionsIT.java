@@ -14,10 +14,10 @@ import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.Sweep;
 import hearsay.simulations.scenario.OperationResult;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.serverlog.ServerEvent;
 import hearsay.simulations.syntax.InvalidScenarioException;
@@ -47,7 +47,7 @@ class DecisionsIT {
     private static Scenario scenario(String text, SortedMap<String, String> settings) {
         var merged =
                 ConfigFactory.parseString(text).withFallback(ConfigFactory.parseString(DEFAULTS));
-        return ScenarioFile.read(
+        return QuickScenario.read(
                 merged.root().render(ConfigRenderOptions.concise()), "test.conf", settings);
     }
 

@@ -11,9 +11,9 @@ import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.rerun.AdviceFixture;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.timeline.TimelineText;
 import java.util.List;
@@ -107,7 +107,7 @@ class OutcomeReportTest {
                                 lasts.equals("6s") ? "" : "{ at = 7s, crash = master of slot 0 }");
         var run =
                 RunSummary.of(
-                        ScenarioRun.of(ScenarioFile.read(text, "flush.conf", new TreeMap<>()), 1));
+                        ScenarioRun.of(QuickScenario.read(text, "flush.conf", new TreeMap<>()), 1));
 
         assertThat(run.harms().stream().anyMatch(harm -> harm.kind() == Harm.Kind.UNDONE_COMMAND))
                 .isEqualTo(isUndone);
@@ -137,7 +137,7 @@ class OutcomeReportTest {
     @Test
     void operations_without_reply_interrupt_writes_even_without_an_outage() {
         var scenario =
-                ScenarioFile.read(
+                QuickScenario.read(
                         """
                         about = "Connections are reset while requests are in flight."
                         world { masters = 1, replicas = 0, network { latency = 10ms } }
@@ -328,7 +328,7 @@ class OutcomeReportTest {
     private static String answerTo(String keys) throws Exception {
         String text =
                 "about = x, lasts = 25s, workloads = [{ kind = counters, rate = 20 }]\n" + keys;
-        var result = ScenarioRun.of(ScenarioFile.read(text, "it.conf", new TreeMap<>()), 1);
+        var result = ScenarioRun.of(QuickScenario.read(text, "it.conf", new TreeMap<>()), 1);
         var answer = AdviceFixture.settled(result);
         return answer.headline().text()
                 + answer.sentences()
@@ -347,7 +347,7 @@ class OutcomeReportTest {
                 faults = [%s]
                 """
                         .formatted(fault);
-        return ScenarioRun.of(ScenarioFile.read(text, "it.conf", new TreeMap<>()), 1);
+        return ScenarioRun.of(QuickScenario.read(text, "it.conf", new TreeMap<>()), 1);
     }
 
     @Test
@@ -369,9 +369,9 @@ class OutcomeReportTest {
                 faults = [{ at = 3s, isolate = 7000, clients = both-sides, for = 8s }]
                 """;
         RunResult fewClients =
-                ScenarioRun.of(ScenarioFile.read(text, "few.conf", clientSettings(30)), 1);
+                ScenarioRun.of(QuickScenario.read(text, "few.conf", clientSettings(30)), 1);
         RunResult manyClients =
-                ScenarioRun.of(ScenarioFile.read(text, "many.conf", clientSettings(600)), 1);
+                ScenarioRun.of(QuickScenario.read(text, "many.conf", clientSettings(600)), 1);
         String warning = "more clients would lose more.";
 
         assertThat(lostWrites(fewClients)).isPositive().isLessThan(lostWrites(manyClients) / 4);

@@ -193,17 +193,16 @@ class StudiesIT {
     }
 
     @Test
-    void soft_limit_that_nobody_switched_off_is_named_if_a_sync_may_reach_it() {
+    void assumed_speed_is_named_if_a_sync_would_loop_at_half_of_it() {
         assertThat(
                         List.of(
-                                study("memory"),
-                                study("memory", "soft-limit=0"),
-                                study("memory", "version=redis-8.4"),
+                                study("memory", "buffer=600mb"),
+                                study("memory", "buffer=600mb", "world.data.snapshot=70mb"),
                                 study("memory", "data=1gb")))
                 .map(each -> each.world().platform().original().notes())
                 .map(notes ->
-                        notes.stream().anyMatch(note -> note.kind() == Doubt.Kind.DECISIVE_DEFAULT))
-                .containsExactly(true, false, false, false);
+                        notes.stream().anyMatch(note -> note.kind() == Doubt.Kind.NARROW_MARGIN))
+                .containsExactly(true, false, false);
     }
 
     @Test

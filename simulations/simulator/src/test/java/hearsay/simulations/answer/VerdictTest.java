@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.report.ResultJson;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioFormatter;
 import hearsay.simulations.scenario.ScenarioRun;
 import java.util.TreeMap;
@@ -191,6 +191,6 @@ class VerdictTest {
     }
 
     private static Scenario read(String text) {
-        return ScenarioFile.read(text, "test.conf", new TreeMap<>());
+        return QuickScenario.read(text, "test.conf", new TreeMap<>());
     }
 }

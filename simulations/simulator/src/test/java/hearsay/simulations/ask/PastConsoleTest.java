@@ -3,8 +3,8 @@ package hearsay.simulations.ask;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioFile;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class PastConsoleTest {
     static final Scenario SCENARIO =
-            ScenarioFile.read(
+            QuickScenario.read(
                     """
                     about = test, lasts = 9s, world.redis-conf.requirepass = secret
                     faults = [{ at = 1s, send = 7000, command = "SET b 1" }, { at = 2s, isolate = 7000 }]

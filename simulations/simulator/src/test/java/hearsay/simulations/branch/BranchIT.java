@@ -7,10 +7,10 @@ import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioFormatter;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.syntax.InvalidScenarioException;
@@ -84,7 +84,7 @@ class BranchIT {
                                 "drop = all, type = auth-ack, count = 1"));
 
         Scenario repeated =
-                ScenarioFile.read(
+                QuickScenario.read(
                         ScenarioFormatter.of(branch.scenario()), "what-if.conf", new TreeMap<>());
 
         assertThat(repeated.seed()).hasValue(3);

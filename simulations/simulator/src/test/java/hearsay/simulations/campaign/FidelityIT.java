@@ -9,6 +9,7 @@ import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.preload.PreloadedProgram;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.Races;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.RunResult;
@@ -212,7 +213,7 @@ class FidelityIT {
 
         assertThat(Verdict.of(run(read(text), ExternalTools.requireServer("redis-8.8"))).exitCode())
                 .isZero();
-        assertThatThrownBy(() -> ScenarioFile.read(text, "test.conf", new TreeMap<>()))
+        assertThatThrownBy(() -> QuickScenario.read(text, "test.conf", new TreeMap<>()))
                 .hasMessageContaining("unknown directive");
     }
 

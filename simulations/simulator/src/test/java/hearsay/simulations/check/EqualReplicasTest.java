@@ -2,7 +2,7 @@ package hearsay.simulations.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.ScenarioRun;
 import java.util.List;
 import java.util.TreeMap;
@@ -25,7 +25,7 @@ class EqualReplicasTest {
                 faults = [{ at = 4s, isolate = 7004, for = 6700ms }]
                 """;
         var scenario =
-                ScenarioFile.read(text, "lag.conf", new TreeMap<>())
+                QuickScenario.read(text, "lag.conf", new TreeMap<>())
                         .with(List.of("members-agree", "replicas-equal-master"));
 
         assertThat(ScenarioRun.of(scenario, seed).verdicts())
@@ -44,7 +44,7 @@ class EqualReplicasTest {
                 faults = [{ on = worker-begins, after = 15ms, pause-worker = it }]
                 """;
         var scenario =
-                ScenarioFile.read(text, "busy.conf", new TreeMap<>())
+                QuickScenario.read(text, "busy.conf", new TreeMap<>())
                         .with(List.of("replicas-equal-master"));
 
         assertThat(ScenarioRun.of(scenario, 2).verdicts())

@@ -3,8 +3,8 @@ package hearsay.simulations.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.gossip.routing.HashSlot;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
@@ -32,7 +32,7 @@ class MigratedWritesTest {
                 """;
         int slot = HashSlot.of(kind.substring(0, kind.length() - 1) + ":0");
         return ScenarioRun.of(
-                ScenarioFile.read(
+                QuickScenario.read(
                         text.formatted(kind, until, slot, moreFaults), "m.conf", new TreeMap<>()),
                 1);
     }
@@ -74,7 +74,7 @@ class MigratedWritesTest {
                 """
                         .formatted(HashSlot.of("set:0"));
 
-        var result = ScenarioRun.of(ScenarioFile.read(text, "m.conf", new TreeMap<>()), 1);
+        var result = ScenarioRun.of(QuickScenario.read(text, "m.conf", new TreeMap<>()), 1);
 
         assertThat(verdict(result)).isInstanceOf(InvariantResult.Violated.class);
     }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioFormatter;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.step.StepReport;
@@ -31,7 +31,7 @@ class DataComparisonTest {
             String world, String mode) {
         Scenario written = read(world, DIVERGE, "invariants.replicas-equal-master = " + mode);
         Scenario saved =
-                ScenarioFile.read(ScenarioFormatter.of(written), "saved.conf", new TreeMap<>());
+                QuickScenario.read(ScenarioFormatter.of(written), "saved.conf", new TreeMap<>());
 
         assertThat(compare(saved))
                 .isInstanceOfSatisfying(
@@ -131,7 +131,7 @@ class DataComparisonTest {
                 %s
                 """
                         .formatted(world, steps, rest);
-        return ScenarioFile.read(text, "test.conf", new TreeMap<>());
+        return QuickScenario.read(text, "test.conf", new TreeMap<>());
     }
 
     private static InvariantResult compare(Scenario scenario) {

@@ -3,8 +3,8 @@ package hearsay.simulations.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UnsyncedReplicaSnapshotTest {
 
     private static final Scenario SCENARIO =
-            ScenarioFile.read(
+            QuickScenario.read(
                     """
                     about = "All replicas lose power soon after their first copy."
                     world { node-timeout = 2s }

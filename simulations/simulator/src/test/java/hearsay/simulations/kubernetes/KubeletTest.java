@@ -2,7 +2,7 @@ package hearsay.simulations.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.QuickScenario;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ class KubeletTest {
 
     private void configure(String settings) {
         String text = "about = test, world.kubernetes { " + settings + " }";
-        var world = ScenarioFile.read(text, "test.conf", new TreeMap<>()).world();
+        var world = QuickScenario.read(text, "test.conf", new TreeMap<>()).world();
         kubelet =
                 new Kubelet(
                         world.platform().kubernetes().orElseThrow(), 0, new SplittableRandom(1));

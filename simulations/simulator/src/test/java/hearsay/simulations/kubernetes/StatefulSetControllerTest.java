@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.kubernetes.StatefulSetController.Effect;
 import hearsay.simulations.kubernetes.StatefulSetController.Event;
-import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.QuickScenario;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
@@ -16,7 +16,7 @@ class StatefulSetControllerTest {
 
     private static StatefulSetController controller(String settings) {
         String text = "about = test, world.kubernetes { " + settings + " }";
-        var world = ScenarioFile.read(text, "test.conf", new TreeMap<>()).world();
+        var world = QuickScenario.read(text, "test.conf", new TreeMap<>()).world();
         return new StatefulSetController(world.platform().kubernetes().orElseThrow(), 3);
     }
 

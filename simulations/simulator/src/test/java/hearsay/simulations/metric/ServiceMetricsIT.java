@@ -7,10 +7,10 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.Races;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.shard.LossCause;
 import hearsay.tiers.ComputeOnly;
@@ -535,6 +535,6 @@ class ServiceMetricsIT {
         var merged =
                 ConfigFactory.parseString(text).withFallback(ConfigFactory.parseString(DEFAULTS));
         String rendered = merged.root().render(ConfigRenderOptions.concise());
-        return ScenarioFile.read(rendered, "test.conf", new TreeMap<>());
+        return QuickScenario.read(rendered, "test.conf", new TreeMap<>());
     }
 }

@@ -6,9 +6,9 @@ import hearsay.gossip.rules.RuleName;
 import hearsay.gossip.rules.RuleVariants;
 import hearsay.gossip.rules.Rules;
 import hearsay.gossip.version.Difference;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioFormatter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ class ExhibitsTest {
         Scenario scenario = ScenarioCatalogue.scenario(name);
 
         Scenario reparsed =
-                ScenarioFile.read(ScenarioFormatter.of(scenario), "again.conf", new TreeMap<>());
+                QuickScenario.read(ScenarioFormatter.of(scenario), "again.conf", new TreeMap<>());
 
         assertThat(reparsed.world()).isEqualTo(scenario.world());
         assertThat(reparsed.faults()).isEqualTo(scenario.faults());

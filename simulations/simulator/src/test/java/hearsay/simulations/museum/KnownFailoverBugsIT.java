@@ -6,8 +6,8 @@ import hearsay.gossip.member.Member;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.eventlog.EventNames;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.SimulatedCli;
@@ -236,7 +236,7 @@ class KnownFailoverBugsIT {
     }
 
     private static RunResult runScenario(String text, long seed) {
-        var result = ScenarioRun.of(ScenarioFile.read(text, "here", new TreeMap<>()), seed);
+        var result = ScenarioRun.of(QuickScenario.read(text, "here", new TreeMap<>()), seed);
         for (InvariantResult verdict : result.verdicts()) {
             assertThat(verdict).as("seed %d", seed).isNotInstanceOf(InvariantResult.Violated.class);
         }

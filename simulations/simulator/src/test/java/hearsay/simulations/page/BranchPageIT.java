@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.branch.Branch;
 import hearsay.simulations.helpers.Browser;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ComputeOnly;
 import java.net.URI;
@@ -59,7 +59,7 @@ class BranchPageIT {
                     URLDecoder.decode(
                             saved.substring(saved.indexOf(',') + 1).replace("+", "%2B"),
                             StandardCharsets.UTF_8);
-            Scenario reparsed = ScenarioFile.read(text, "what-if.conf", new TreeMap<>());
+            Scenario reparsed = QuickScenario.read(text, "what-if.conf", new TreeMap<>());
             assertThat(ScenarioRun.of(reparsed, reparsed.seed().orElseThrow()).hash())
                     .isEqualTo(branch.changed().hash());
         }

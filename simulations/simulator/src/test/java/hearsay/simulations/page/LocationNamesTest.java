@@ -2,7 +2,7 @@ package hearsay.simulations.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.QuickScenario;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
@@ -29,6 +29,6 @@ class LocationNamesTest {
     private static Map<String, String> names(String world) {
         String scenario = "about = x\nworld { " + world + " }\n";
         return LocationNames.of(
-                ScenarioFile.read(scenario, "scenario.conf", new TreeMap<>()).world());
+                QuickScenario.read(scenario, "scenario.conf", new TreeMap<>()).world());
     }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.helpers.Browser;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.traffic.MessageContent.Kind;
 import hearsay.simulations.traffic.RecordedMessage;
@@ -198,7 +198,7 @@ class PictureIT {
     }
 
     private void simulate(String scenario) throws IOException {
-        var parsed = ScenarioFile.read("about = test\n" + scenario, "test.conf", new TreeMap<>());
+        var parsed = QuickScenario.read("about = test\n" + scenario, "test.conf", new TreeMap<>());
         run = ScenarioRun.runRecorded(parsed, 1);
         assertThat(run.hash())
                 .as("the hash of a recorded run")

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.client.demonstration.Settings;
-import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.ScenarioRun;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +36,7 @@ class ScriptedSessionTest {
 
     @Test
     void uses_separate_connections_and_records_named_replies() {
-        var run = ScenarioRun.of(ScenarioFile.read(SCENARIO, "talk.conf", new TreeMap<>()), 1);
+        var run = ScenarioRun.of(QuickScenario.read(SCENARIO, "talk.conf", new TreeMap<>()), 1);
         var lines =
                 run.history().workerRecords().entries().stream()
                         .map(SessionLine::of)

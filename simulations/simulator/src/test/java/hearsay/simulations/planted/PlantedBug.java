@@ -1,8 +1,8 @@
 package hearsay.simulations.planted;
 
 import hearsay.gossip.rules.Rules;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.List;
 import java.util.TreeMap;
@@ -145,7 +145,7 @@ record PlantedBug(String description, Rules rules, String invariant, String scen
     /// Parses the scenario with a short node timeout, so that failovers happen quickly.
     Scenario parseScenario() throws InvalidScenarioException {
         var defaults = "world { node-timeout = 1s }\nlasts = 35s\nsettles = 15s\n";
-        return ScenarioFile.read(
+        return QuickScenario.read(
                 defaults + scenario, description.replace(" ", "-"), new TreeMap<>());
     }
 

@@ -1,8 +1,8 @@
 package hearsay.simulations.planted;
 
 import hearsay.sentinel.rules.SentinelRules;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.List;
 import java.util.TreeMap;
@@ -88,7 +88,7 @@ record PlantedSentinelBug(
                 lasts = 30s
                 settles = 60s
                 """;
-        return ScenarioFile.read(defaults + scenario, "planted.conf", new TreeMap<>());
+        return QuickScenario.read(defaults + scenario, "planted.conf", new TreeMap<>());
     }
 
     @Override

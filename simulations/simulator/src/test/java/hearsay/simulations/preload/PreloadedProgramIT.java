@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.binary.ServerProgram;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.Eventually;
 import hearsay.tiers.ExternalTools;
@@ -162,7 +162,7 @@ class PreloadedProgramIT {
     }
 
     private static void run(ServerProgram program) {
-        Scenario scenario = ScenarioFile.read(SCENARIO, "test.conf", new TreeMap<>());
+        Scenario scenario = QuickScenario.read(SCENARIO, "test.conf", new TreeMap<>());
         var _ = ScenarioRun.of(RealServers.apply(scenario, List.of(Optional.of(program))), 1);
     }
 

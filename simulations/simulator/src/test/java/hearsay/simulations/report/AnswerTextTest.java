@@ -8,8 +8,8 @@ import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.runner.Sweep;
 import hearsay.simulations.runner.VariantResults;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import java.util.List;
 import java.util.Map;
@@ -113,6 +113,6 @@ class AnswerTextTest {
     }
 
     private static Scenario scenario(String text, Map<String, String> settings) {
-        return ScenarioFile.read(text, "test.conf", new TreeMap<>(settings));
+        return QuickScenario.read(text, "test.conf", new TreeMap<>(settings));
     }
 }

@@ -6,9 +6,9 @@ import hearsay.simulations.check.KeyLifetime;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.rerun.AdviceFixture;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ComputeOnly;
 import java.util.List;
@@ -86,6 +86,6 @@ class FailureReportingIT {
 
     private static RunResult run(String text) {
         return ScenarioRun.of(
-                ScenarioFile.read("about = test\n" + text, "test.conf", new TreeMap<>()), 1);
+                QuickScenario.read("about = test\n" + text, "test.conf", new TreeMap<>()), 1);
     }
 }

@@ -7,7 +7,7 @@ import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.runner.Variant;
 import hearsay.simulations.runner.VariantResults;
-import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.ScenarioRun;
 import java.util.List;
 import java.util.TreeMap;
@@ -32,7 +32,7 @@ class MemoryDecisionTest {
     })
     void names_the_result_and_its_first_cause(
             String limit, int approved, String cell, String note) {
-        var scenario = ScenarioFile.read(SCENARIO.formatted(limit), "test.conf", new TreeMap<>());
+        var scenario = QuickScenario.read(SCENARIO.formatted(limit), "test.conf", new TreeMap<>());
         var runs = List.of(SeedResult.of(ScenarioRun.of(scenario, 1)));
         var point = new VariantResults(Variant.of(scenario, new SeedRange(1, 1)), runs);
         var results = new Results(List.of(point), true);
@@ -49,7 +49,7 @@ class MemoryDecisionTest {
         String text =
                 SCENARIO.formatted("1gb")
                         + "world { data.writes = 5mb, redis-conf.maxmemory = 100mb }";
-        var run = ScenarioRun.of(ScenarioFile.read(text, "test.conf", new TreeMap<>()), 1);
+        var run = ScenarioRun.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
 
         assertThat(SeedResult.of(run).verdict().gaps())
                 .anyMatch(gap -> gap.contains("takes none of the declared writes"));
@@ -58,7 +58,7 @@ class MemoryDecisionTest {
     @Test
     void standalone_world_assumes_no_failure_detection() {
         String text = SCENARIO.formatted("1gb") + "world.standalone = yes";
-        var scenario = ScenarioFile.read(text, "test.conf", new TreeMap<>());
+        var scenario = QuickScenario.read(text, "test.conf", new TreeMap<>());
         var runs = List.of(SeedResult.of(ScenarioRun.of(scenario, 1)));
         var point = new VariantResults(Variant.of(scenario, new SeedRange(1, 1)), runs);
 
@@ -72,7 +72,7 @@ class MemoryDecisionTest {
         String text =
                 SCENARIO.formatted("${limit}")
                         + "parameters.limit = 110mb, fix { about = more memory, set.limit = 200mb }";
-        var scenario = ScenarioFile.read(text, "test.conf", new TreeMap<>());
+        var scenario = QuickScenario.read(text, "test.conf", new TreeMap<>());
         var fix = scenario.fix().orElseThrow();
 
         var second =
@@ -91,7 +91,7 @@ class MemoryDecisionTest {
                 world { masters = 2, replicas = 0, data = 1000mb, memory = 1005mb }
                 faults = [{ at = 1s, reshard = 7001, slots = 0-99 }]
                 """;
-        var run = ScenarioRun.of(ScenarioFile.read(text, "test.conf", new TreeMap<>()), 1);
+        var run = ScenarioRun.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
 
         assertThat(run.operations().getFirst().describe())
                 .contains("7001 ran out of memory")

@@ -13,8 +13,8 @@ import hearsay.simulations.page.RunData;
 import hearsay.simulations.recovery.RecoverySummary;
 import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.VariantResults;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import java.util.List;
 import java.util.TreeMap;
@@ -112,7 +112,7 @@ class RecoveryAnswerTest {
                 about = test, world { masters = 1, capacity = 100, nodes.7001.capacity = 20 }, lasts = 20s
                 workloads = [{ kind = sets, reads = 0, rate = 30, timeout = 500ms, retry.attempts = 1 }]
                 """;
-        RunResult run = ScenarioRun.of(ScenarioFile.read(text, "test.conf", new TreeMap<>()), 1);
+        RunResult run = ScenarioRun.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
 
         assertThat(summary(run).worst().reason()).contains("no idle time");
     }
@@ -250,7 +250,7 @@ class RecoveryAnswerTest {
         for (String setting : settings)
             values.put(setting.split("=", 2)[0], setting.split("=", 2)[1]);
         return ScenarioRun.of(
-                ScenarioFile.read(SCENARIO.formatted(workload, more), "test.conf", values), 1);
+                QuickScenario.read(SCENARIO.formatted(workload, more), "test.conf", values), 1);
     }
 
     private static RunResult runStandalone(
@@ -262,7 +262,7 @@ class RecoveryAnswerTest {
                 faults = [%s]
                 """
                         .formatted(capacity, seconds, workload, faults);
-        return ScenarioRun.of(ScenarioFile.read(text, "test.conf", new TreeMap<>()), 1);
+        return ScenarioRun.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
     }
 
     private static RunResult runShard(String world, String kind, String fault) {
@@ -273,7 +273,7 @@ class RecoveryAnswerTest {
                 faults = [{ at = 1s, %s }]
                 """
                         .formatted(world, kind, fault);
-        return ScenarioRun.of(ScenarioFile.read(text, "test.conf", new TreeMap<>()), 1);
+        return ScenarioRun.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
     }
 
     private static RecoverySummary summary(RunResult run) {

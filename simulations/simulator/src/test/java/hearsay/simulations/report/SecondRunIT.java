@@ -2,7 +2,7 @@ package hearsay.simulations.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ComputeOnly;
 import java.util.TreeMap;
@@ -22,7 +22,7 @@ class SecondRunIT {
     })
     void a_fix_is_claimed_only_if_a_failure_is_gone(String before, String after, String effect) {
         var scenario =
-                ScenarioFile.read(
+                QuickScenario.read(
                         """
                         about = test, parameters.pods = "%s", lasts = 4s, settles = 0s
                         world { masters = 1, kubernetes { start-delay = 0s, budget.max-unavailable = ${pods} } }

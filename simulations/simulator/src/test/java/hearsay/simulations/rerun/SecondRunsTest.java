@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.report.AnswerText;
 import hearsay.simulations.runner.VariantResults;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.List;
@@ -33,7 +33,7 @@ class SecondRunsTest {
             "lasts = 1s, world { standalone = yes, replicas = 0, memory = 12gb, data { %s } }";
 
     private static Scenario parse(String text, Map<String, String> settings) {
-        return ScenarioFile.read("about = test\n" + text, "test.conf", new TreeMap<>(settings));
+        return QuickScenario.read("about = test\n" + text, "test.conf", new TreeMap<>(settings));
     }
 
     private static RunResult run(String text) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.limit.Criteria;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ComputeOnly;
 import java.nio.file.Files;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ExperimentIT {
 
     private static final Scenario CALM =
-            ScenarioFile.read(
+            QuickScenario.read(
                     "about = test, lasts = 1s, settles = 1s, world.replicas = 0",
                     "calm.conf",
                     new TreeMap<>());

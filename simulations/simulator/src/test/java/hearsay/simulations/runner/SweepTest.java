@@ -3,7 +3,7 @@ package hearsay.simulations.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ class SweepTest {
         return new Sweep(List.of(Sweep.Axis.parse(axis)), settings)
                 .variants(
                         point ->
-                                ScenarioFile.read(
+                                QuickScenario.read(
                                         "about = test, parameters.t = 2s\n" + text,
                                         "test.conf",
                                         point),

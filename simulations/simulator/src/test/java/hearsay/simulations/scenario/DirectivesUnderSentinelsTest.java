@@ -63,7 +63,7 @@ class DirectivesUnderSentinelsTest {
                                 + "\n"
                                 + SENTINELS_KNOW_IT
                                 + "\nnodes.7001 { machine = a, redis-conf.save = [\"60 1\", \"5 100\"] }");
-        var again = ScenarioFile.read(ScenarioFormatter.of(scenario), "s.conf", new TreeMap<>());
+        var again = QuickScenario.read(ScenarioFormatter.of(scenario), "s.conf", new TreeMap<>());
         assertThat(again.world()).isEqualTo(scenario.world());
     }
 
@@ -111,6 +111,6 @@ class DirectivesUnderSentinelsTest {
                 faults = [{ at = 1s, crash = 7000 }]
                 """
                         .formatted(world);
-        return ScenarioFile.read(text, "s.conf", new TreeMap<>());
+        return QuickScenario.read(text, "s.conf", new TreeMap<>());
     }
 }

@@ -18,7 +18,7 @@ class EarlyEndTest {
                 faults = [%s]
                 """
                         .formatted(healthyTime, faults);
-        return ScenarioRun.of(ScenarioFile.read(text, "test.conf", new TreeMap<>()), 1);
+        return ScenarioRun.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
     }
 
     @Test

@@ -46,7 +46,8 @@ class FailoverOnShutdownIT {
                 faults = [{ at = 1s, rolling-update = all nodes }]
                 """;
 
-        RunResult result = ScenarioRun.of(ScenarioFile.read(text, "s.conf", new TreeMap<>()), seed);
+        RunResult result =
+                ScenarioRun.of(QuickScenario.read(text, "s.conf", new TreeMap<>()), seed);
 
         assertThat(result.eventLog().entries()).anyMatch(entry -> entry.is("forced-failover"));
         assertThat(result.eventLog().entries())
@@ -71,7 +72,7 @@ class FailoverOnShutdownIT {
                 faults = [{ at = 2s, delete-pod = 7000 }]
                 """;
 
-        RunResult result = ScenarioRun.of(ScenarioFile.read(text, "s.conf", new TreeMap<>()), 1);
+        RunResult result = ScenarioRun.of(QuickScenario.read(text, "s.conf", new TreeMap<>()), 1);
 
         assertThat(result.eventLog().entries())
                 .anyMatch(entry -> entry.text().matches("stalls .* to save .*"))

@@ -50,7 +50,7 @@ class FailoverTrackerTest {
     }
 
     private static Scenario scenario(String text) {
-        return ScenarioFile.read(text, "here", new TreeMap<>());
+        return QuickScenario.read(text, "here", new TreeMap<>());
     }
 
     private static double metric(RunResult result, String name) {

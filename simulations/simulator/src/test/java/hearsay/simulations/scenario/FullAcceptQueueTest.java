@@ -23,7 +23,7 @@ class FullAcceptQueueTest {
                 """
                         .formatted(seconds);
 
-        var run = ScenarioRun.of(ScenarioFile.read(text, "accepts.conf", new TreeMap<>()), 1);
+        var run = ScenarioRun.of(QuickScenario.read(text, "accepts.conf", new TreeMap<>()), 1);
 
         assertThat(run.load().orElseThrow().summary().worst()).matches(Recovery::staysDown);
     }

@@ -23,7 +23,7 @@ class KeywordAliasesTest {
     }
 
     private static Scenario read(String faults) {
-        return ScenarioFile.read(
+        return QuickScenario.read(
                 "about = aliases\nfaults = [" + faults + "]", "aliases.conf", new TreeMap<>());
     }
 }

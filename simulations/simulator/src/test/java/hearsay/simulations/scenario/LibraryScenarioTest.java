@@ -126,7 +126,7 @@ class LibraryScenarioTest {
                         .replace("attempts = 5, pool-size", "pool-size");
 
         assertThat(saved).contains("attempts = 5, pool-size");
-        assertThat(ScenarioFormatter.of(ScenarioFile.read(older, "old.conf", new TreeMap<>())))
+        assertThat(ScenarioFormatter.of(QuickScenario.read(older, "old.conf", new TreeMap<>())))
                 .contains("attempts = 1, pool-size");
     }
 

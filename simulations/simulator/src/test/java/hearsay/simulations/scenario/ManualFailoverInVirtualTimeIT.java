@@ -120,7 +120,7 @@ class ManualFailoverInVirtualTimeIT {
     }
 
     private static Scenario parseScenario(String text) {
-        return ScenarioFile.read(text, "here", new TreeMap<>());
+        return QuickScenario.read(text, "here", new TreeMap<>());
     }
 
     private static double metric(RunResult result, String name) {

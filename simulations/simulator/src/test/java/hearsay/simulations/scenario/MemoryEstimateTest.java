@@ -15,7 +15,7 @@ class MemoryEstimateTest {
     private static final long GIGABYTE = 1L << 30;
 
     private static Scenario of(int masters) {
-        return ScenarioFile.read(
+        return QuickScenario.read(
                 "about = \"x\"\nworld { masters = %s, replicas = 1 }\n".formatted(masters),
                 "large.conf",
                 new TreeMap<>());
@@ -55,7 +55,7 @@ class MemoryEstimateTest {
             String workload, @Nullable String rest, boolean isAdmitted) {
         String text = "about = x, lasts = 1h, workloads = [{ rate = 1000, %s }]\n%s";
         Scenario scenario =
-                ScenarioFile.read(
+                QuickScenario.read(
                         text.formatted(workload, rest == null ? "" : rest),
                         "a.conf",
                         new TreeMap<>());

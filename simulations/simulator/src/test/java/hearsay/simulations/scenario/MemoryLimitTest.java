@@ -147,7 +147,8 @@ class MemoryLimitTest {
                 workloads = [{ kind = registers, rate = 20, clients = 2, keys = 6, retry.attempts = 8 }]
                 faults = [{ at = 6s, crash = master, for = 6s }, { at = 2s, pause = master, for = 5s }]
                 """;
-        var result = ScenarioRun.of(ScenarioFile.read(text, "test.conf", new TreeMap<>()), 130_292);
+        var result =
+                ScenarioRun.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 130_292);
 
         assertThat(result.memory().kills()).isNotEmpty();
         assertThat(result.verdicts()).noneMatch(InvariantResult::isFailure);

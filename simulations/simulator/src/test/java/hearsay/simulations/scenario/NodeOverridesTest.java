@@ -29,12 +29,12 @@ class NodeOverridesTest {
             """;
 
     private final Scenario scenario =
-            ScenarioFile.read(UNEVEN_SCENARIO, "uneven.conf", new TreeMap<>());
+            QuickScenario.read(UNEVEN_SCENARIO, "uneven.conf", new TreeMap<>());
 
     @Test
     void node_overrides_round_trip_through_text() {
         var reparsed =
-                ScenarioFile.read(ScenarioFormatter.of(scenario), "uneven.conf", new TreeMap<>());
+                QuickScenario.read(ScenarioFormatter.of(scenario), "uneven.conf", new TreeMap<>());
 
         assertThat(reparsed.world()).isEqualTo(scenario.world());
     }

@@ -78,7 +78,7 @@ class OldWordsTest {
     }
 
     private static Scenario read(String text) {
-        return ScenarioFile.read("about = words\n" + text, "C99.conf", new TreeMap<>());
+        return QuickScenario.read("about = words\n" + text, "C99.conf", new TreeMap<>());
     }
 
     private static Scenario readClaim(String text) {

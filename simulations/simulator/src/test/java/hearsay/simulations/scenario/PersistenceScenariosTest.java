@@ -131,7 +131,7 @@ class PersistenceScenariosTest {
                   { between = [6s, 9s], power-cut = any master, for = 100ms }
                 ]
                 """;
-        var scenario = ScenarioFile.read(text, "failed-sync-of-an-aof", new TreeMap<>());
+        var scenario = QuickScenario.read(text, "failed-sync-of-an-aof", new TreeMap<>());
         for (int seed = 1; seed <= SEED_COUNT; seed++) {
             assertThat(violatedInvariants(ScenarioRun.of(scenario, seed)))
                     .as("seed %d", seed)
@@ -178,7 +178,7 @@ class PersistenceScenariosTest {
                   { at = 11s, crash = master of slot 0, for = 1s }
                 ]
                 """;
-        var result = ScenarioRun.of(ScenarioFile.read(scenario, "lost.conf", new TreeMap<>()), 1);
+        var result = ScenarioRun.of(QuickScenario.read(scenario, "lost.conf", new TreeMap<>()), 1);
         assertThat(violatedInvariants(result)).isEmpty();
         assertThat(MetricId.LOST_WRITES.require(result.metrics())).isPositive();
     }
@@ -194,7 +194,7 @@ class PersistenceScenariosTest {
                   { at = 3s, restart = 7003, disk = initial }
                 ]
                 """;
-        Scenario scenario = ScenarioFile.read(text, "old.conf", new TreeMap<>());
+        Scenario scenario = QuickScenario.read(text, "old.conf", new TreeMap<>());
 
         var entries = ScenarioRun.of(scenario, 1).eventLog().entries();
 

@@ -50,7 +50,7 @@ class RealServersTest {
             })
     void refuses_what_real_servers_cannot_do(String text, String reason) {
         Scenario scenario =
-                ScenarioFile.read(
+                QuickScenario.read(
                         text + "\nabout = test, lasts = 60s", "test.conf", new TreeMap<>());
 
         assertThatThrownBy(() -> on(scenario, REDIS))

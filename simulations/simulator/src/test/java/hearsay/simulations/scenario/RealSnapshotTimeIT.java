@@ -53,7 +53,7 @@ class RealSnapshotTimeIT {
 
     private static Scenario on(String text, Optional<ServerProgram> program) {
         return RealServers.apply(
-                ScenarioFile.read(text, "test.conf", new TreeMap<>()), List.of(program));
+                QuickScenario.read(text, "test.conf", new TreeMap<>()), List.of(program));
     }
 
     private static Optional<ServerProgram> program(String version) {

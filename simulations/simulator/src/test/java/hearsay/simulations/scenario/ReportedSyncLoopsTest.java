@@ -69,7 +69,7 @@ class ReportedSyncLoopsTest {
         try (var in = ReportedSyncLoopsTest.class.getResourceAsStream("reports/" + name)) {
             String text =
                     new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-            return ScenarioRun.of(ScenarioFile.read(text, name, new TreeMap<>(parameters)), 1);
+            return ScenarioRun.of(QuickScenario.read(text, name, new TreeMap<>(parameters)), 1);
         }
     }
 }

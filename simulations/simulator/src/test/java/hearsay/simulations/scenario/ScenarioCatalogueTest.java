@@ -47,7 +47,7 @@ class ScenarioCatalogueTest {
         Scenario scenario = ScenarioCatalogue.scenario(name);
 
         Scenario reparsed =
-                ScenarioFile.read(ScenarioFormatter.of(scenario), name + ".conf", new TreeMap<>());
+                QuickScenario.read(ScenarioFormatter.of(scenario), name + ".conf", new TreeMap<>());
 
         assertEquals(scenario.world(), reparsed.world());
         assertEquals(scenario.workloads(), reparsed.workloads());

@@ -16,7 +16,7 @@ final class ScenarioFixture {
     private ScenarioFixture() {}
 
     static Scenario parse(String text) {
-        return ScenarioFile.read("about = test\n" + text, "test.conf", new TreeMap<>());
+        return QuickScenario.read("about = test\n" + text, "test.conf", new TreeMap<>());
     }
 
     static RunResult run(String text) {
@@ -40,7 +40,7 @@ final class ScenarioFixture {
     }
 
     static Scenario saveAndLoad(Scenario scenario) {
-        return ScenarioFile.read(ScenarioFormatter.of(scenario), "test.conf", new TreeMap<>());
+        return QuickScenario.read(ScenarioFormatter.of(scenario), "test.conf", new TreeMap<>());
     }
 
     /// Formats an answer in 100 columns, with the closing lines of `sim`.

@@ -13,7 +13,7 @@ class ScenarioStartTest {
     @Test
     void sentinel_scenario_waits_for_the_first_sync() {
         var scenario =
-                ScenarioFile.read(
+                QuickScenario.read(
                         """
                         about = "The master crashes right after the start."
                         world { masters = 1, replicas = 2, sentinels { count = 3, failover-timeout = 3s } }

@@ -81,6 +81,6 @@ class SizeLimitsTest {
     }
 
     private static Scenario read(String text) {
-        return ScenarioFile.read("about = test\n" + text, "test.conf", new TreeMap<>());
+        return QuickScenario.read("about = test\n" + text, "test.conf", new TreeMap<>());
     }
 }

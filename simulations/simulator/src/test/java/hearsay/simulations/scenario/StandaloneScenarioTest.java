@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StandaloneScenarioTest {
 
     private static Scenario read(String text) {
-        return ScenarioFile.read(
+        return QuickScenario.read(
                 "about = test\nworld.standalone = yes\n" + text, "test.conf", new TreeMap<>());
     }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// A step passes only on evidence.
 class StepEvidenceTest {
     static Scenario read(String world, String steps) {
-        return ScenarioFile.read(
+        return QuickScenario.read(
                 "include classpath(\"scenarios/protocol/%s.conf\")\nabout = test\nsteps = [%s]"
                         .formatted(world, steps),
                 "test.conf",
@@ -23,7 +23,7 @@ class StepEvidenceTest {
 
     private static void assertExitCode(int exitCode, String world, String steps) {
         var saved =
-                ScenarioFile.read(
+                QuickScenario.read(
                         ScenarioFormatter.of(read(world, steps)), "saved.conf", new TreeMap<>());
         var run = ScenarioRun.of(saved, 1);
         assertThat(Verdict.of(run).exitCode())
@@ -228,7 +228,7 @@ class StepEvidenceTest {
     void event_of_a_managed_service_needs_no_details() {
         String text =
                 "about = test, world.managed {}, steps = [{ failover = master }, { expect = becomes-master }]";
-        var run = ScenarioRun.of(ScenarioFile.read(text, "test.conf", new TreeMap<>()), 1);
+        var run = ScenarioRun.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
 
         assertThat(run.steps().failure()).isEmpty();
     }

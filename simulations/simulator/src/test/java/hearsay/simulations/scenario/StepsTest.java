@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StepsTest {
 
     private static Scenario read(String steps) {
-        return ScenarioFile.read(
+        return QuickScenario.read(
                 "include classpath(\"scenarios/protocol/cluster.conf\")\nabout = test\nsteps = ["
                         + steps
                         + "]",
@@ -126,7 +126,7 @@ class StepsTest {
         for (String name : ScenarioCatalogue.protocolNames()) {
             Scenario scenario = ScenarioCatalogue.scenario(name);
             Scenario again =
-                    ScenarioFile.read(ScenarioFormatter.of(scenario), name, new TreeMap<>());
+                    QuickScenario.read(ScenarioFormatter.of(scenario), name, new TreeMap<>());
             assertThat(actionsOf(again)).as(name).isEqualTo(actionsOf(scenario));
         }
     }

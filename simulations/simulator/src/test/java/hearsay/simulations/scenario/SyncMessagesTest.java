@@ -92,7 +92,7 @@ class SyncMessagesTest {
                 ]
                 """
                         .formatted(dualChannel, before, after);
-        return Verdict.of(ScenarioRun.of(ScenarioFile.read(text, "test.conf", new TreeMap<>()), 1))
+        return Verdict.of(ScenarioRun.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1))
                 .exitCode();
     }
 }

@@ -93,6 +93,6 @@ class WorldAgeTest {
     }
 
     private static Scenario read(String text) {
-        return ScenarioFile.read(text, "test.conf", new TreeMap<>());
+        return QuickScenario.read(text, "test.conf", new TreeMap<>());
     }
 }

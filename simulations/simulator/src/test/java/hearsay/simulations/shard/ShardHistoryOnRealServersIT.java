@@ -2,10 +2,10 @@ package hearsay.simulations.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.sim.ServerOption;
 import hearsay.tiers.ComputeOnly;
@@ -78,7 +78,7 @@ class ShardHistoryOnRealServersIT {
                                 .toString());
         Scenario scenario =
                 RealServers.apply(
-                        ScenarioFile.read(text, "drawn.conf", new TreeMap<>()), List.of(server));
+                        QuickScenario.read(text, "drawn.conf", new TreeMap<>()), List.of(server));
 
         RunResult run = ScenarioRun.of(scenario, seed);
 

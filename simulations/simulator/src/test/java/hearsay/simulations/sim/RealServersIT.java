@@ -15,11 +15,11 @@ import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.preload.PreloadedProgram;
 import hearsay.simulations.report.OutputDirectory;
 import hearsay.simulations.report.ViolationFormatter;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
@@ -309,7 +309,7 @@ class RealServersIT {
                         "{ at = 1s, crash = 7000, for = 100ms }");
 
         RunResult real = ScenarioRun.of(on(text, redis()), 1);
-        RunResult model = ScenarioRun.of(ScenarioFile.read(text, "test.conf", new TreeMap<>()), 1);
+        RunResult model = ScenarioRun.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
 
         assertThat(MetricId.OUTAGE.require(model.metrics()))
                 .isCloseTo(MetricId.OUTAGE.require(real.metrics()), within(40.0));
@@ -391,7 +391,7 @@ class RealServersIT {
     @SuppressWarnings("varargs")
     private static Scenario on(String text, Optional<ServerProgram>... programs) {
         return RealServers.apply(
-                ScenarioFile.read(text, "test.conf", new TreeMap<>()), List.of(programs));
+                QuickScenario.read(text, "test.conf", new TreeMap<>()), List.of(programs));
     }
 
     private static Optional<ServerProgram> redis() {

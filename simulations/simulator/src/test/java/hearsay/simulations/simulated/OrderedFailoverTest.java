@@ -3,8 +3,8 @@ package hearsay.simulations.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -33,7 +33,7 @@ class OrderedFailoverTest {
 
     private static RunResult run(String text) {
         return ScenarioRun.of(
-                ScenarioFile.read(
+                QuickScenario.read(
                         "about = test, lasts = 8s\n" + text, "test.conf", new TreeMap<>()),
                 1);
     }

@@ -3,7 +3,7 @@ package hearsay.simulations.specification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.binary.ServerException;
-import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.ScenarioRun;
 import java.util.Set;
 import java.util.TreeMap;
@@ -76,7 +76,7 @@ class BaselineComparisonTest {
                   { failover = 7003 }, { expect = elected }
                 ]
                 """;
-        var scenario = ScenarioFile.read(text.formatted(version), "test.conf", new TreeMap<>());
+        var scenario = QuickScenario.read(text.formatted(version), "test.conf", new TreeMap<>());
         var counts = new CheckCounts();
         counts.add(ScenarioRun.of(scenario, 1), RuleResult.Status.PASSED);
         return counts;

@@ -8,7 +8,7 @@ import hearsay.client.demonstration.Promise;
 import hearsay.client.demonstration.Settings;
 import hearsay.client.demonstration.Worker;
 import hearsay.simulations.runtime.SimulationBlockedException;
-import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
@@ -61,7 +61,7 @@ class SocketGuardIT {
                             .formatted(SocketUser.class.getName(), server.getLocalPort());
 
             assertThatThrownBy(() ->
-                            ScenarioRun.of(ScenarioFile.read(text, "x.conf", new TreeMap<>()), 1))
+                            ScenarioRun.of(QuickScenario.read(text, "x.conf", new TreeMap<>()), 1))
                     .isInstanceOf(SimulationBlockedException.class)
                     .hasMessageContaining("must not open real sockets");
             try (var client = new Socket(server.getInetAddress(), server.getLocalPort());

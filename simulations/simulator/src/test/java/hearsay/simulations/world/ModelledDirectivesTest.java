@@ -3,7 +3,7 @@ package hearsay.simulations.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.config.Directives;
-import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.ScenarioRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,6 +58,6 @@ class ModelledDirectivesTest {
         String text =
                 "about = test, lasts = 1s, settles = 1s, world { masters = 1, sentinels.count = 1, redis-conf { %s } }"
                         .formatted(directives);
-        return ScenarioRun.of(ScenarioFile.read(text, "test.conf", new TreeMap<>()), 1).hash();
+        return ScenarioRun.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1).hash();
     }
 }

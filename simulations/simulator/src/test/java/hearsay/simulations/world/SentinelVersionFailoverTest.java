@@ -3,7 +3,7 @@ package hearsay.simulations.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.answer.RunSummary;
-import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.ScenarioRun;
 import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +27,7 @@ class SentinelVersionFailoverTest {
                         .formatted(version);
         var run =
                 RunSummary.of(
-                        ScenarioRun.of(ScenarioFile.read(text, "it.conf", new TreeMap<>()), 1));
+                        ScenarioRun.of(QuickScenario.read(text, "it.conf", new TreeMap<>()), 1));
         assertThat(run.failoverMillis()).isPresent();
         assertThat(run.verdict().violated()).isEmpty();
     }

@@ -2,7 +2,7 @@ package hearsay.simulations.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.shard.LossCause;
 import java.util.TreeMap;
@@ -31,7 +31,7 @@ class TimerPhasesTest {
     }
 
     private static double secondsUntilRefusal(long seed) {
-        var scenario = ScenarioFile.read(SILENT_REPLICA, "test.conf", new TreeMap<>());
+        var scenario = QuickScenario.read(SILENT_REPLICA, "test.conf", new TreeMap<>());
         var shards = ScenarioRun.of(scenario, seed).shards();
         return shards.vacancies().stream()
                 .filter(each ->

@@ -61,7 +61,7 @@ final class EmbeddedCluster extends EmbeddedBackend {
         var topology =
                 Topology.cluster(
                         masterCount, replicasPerMaster, Duration.ofMillis(nodeTimeoutMillis));
-        return KitDefaults.of(topology, access().redisConf(), false);
+        return KitDefaults.of(topology, access().redisConf());
     }
 
     private String directives(EmbeddedNode node) {
@@ -72,7 +72,7 @@ final class EmbeddedCluster extends EmbeddedBackend {
                 + "\ncluster-node-timeout "
                 + nodeTimeoutMillis
                 + "\n"
-                + CommonDirectives.CLUSTER
+                + CommonDirectives.ofCluster(nodeTimeoutMillis)
                 + access().trailingDirectives();
     }
 }

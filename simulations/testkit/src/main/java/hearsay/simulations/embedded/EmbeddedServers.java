@@ -30,6 +30,10 @@ class EmbeddedServers extends EmbeddedBackend {
             int downAfterMillis,
             Common common) {
         super(createNodes(ports, 1 + replicas), AccessSettings.of(common));
+        if (common.redisConf().stream()
+                .anyMatch(line -> line.matches("(?ism).*^\\s*cluster-enabled\\s+[\"']?yes.*")))
+            throw new IllegalArgumentException(
+                    "cluster-enabled yes needs a cluster. Use Cluster.start(1, 0) for a single node in cluster mode, or remove the directive.");
         this.common = common;
         serverCount = 1 + replicas;
         this.masterName = masterName;
@@ -44,7 +48,7 @@ class EmbeddedServers extends EmbeddedBackend {
                         ? Topology.standalone(serverCount - 1)
                         : Topology.sentinel(
                                 serverCount - 1, sentinels, Duration.ofMillis(downAfterMillis));
-        return KitDefaults.of(topology, access().redisConf(), false);
+        return KitDefaults.of(topology, access().redisConf());
     }
 
     private static List<EmbeddedNode> createNodes(List<Integer> ports, int serverCount) {

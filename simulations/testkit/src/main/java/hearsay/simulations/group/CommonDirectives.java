@@ -4,17 +4,15 @@ package hearsay.simulations.group;
 public final class CommonDirectives {
 
     public static final String SERVER =
-            "save \"\"\nrdb-del-sync-files yes\nenable-debug-command yes\n"
+            "enable-debug-command yes\n"
                     // Tests should not wait for more replicas to connect, or ten seconds for a
                     // ping.
                     + "repl-diskless-sync-delay 0\nrepl-ping-replica-period 1\n";
 
-    public static final String CLUSTER =
-            // A replica's data is never too old for a failover, however long a developer debugs a
-            // test.
-            "cluster-replica-validity-factor 0\n"
-                    // Allow back-to-back failovers, where Redis would wait for 4 node timeouts.
-                    + "hearsay-separate-elections yes\n";
+    private static final int STOCK_VALIDITY_FACTOR = 10;
+
+    /// Ten stock node timeouts: for so long, a stock replica without a link may still take over.
+    private static final long STOCK_VALIDITY_MILLIS = STOCK_VALIDITY_FACTOR * 15_000L;
 
     /// Sentinel's `failover-timeout`, as a multiple of `down-after-milliseconds`. A failed failover
     /// is retried after twice this timeout.
@@ -24,4 +22,15 @@ public final class CommonDirectives {
     public static final int DEFAULT_TIMEOUT_MILLIS = 1000;
 
     private CommonDirectives() {}
+
+    /// Returns the further lines of a cluster node.
+    public static String ofCluster(long nodeTimeoutMillis) {
+        return "cluster-replica-validity-factor " + validityFactor(nodeTimeoutMillis) + "\n";
+    }
+
+    /// Returns the factor with which a short node timeout gives the stock time span.
+    public static long validityFactor(long nodeTimeoutMillis) {
+        return Math.max(
+                STOCK_VALIDITY_FACTOR, Math.ceilDiv(STOCK_VALIDITY_MILLIS, nodeTimeoutMillis));
+    }
 }

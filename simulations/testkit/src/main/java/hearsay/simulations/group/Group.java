@@ -75,8 +75,6 @@ public abstract class Group
     private @Nullable LiveTestbed testbed;
     private volatile @Nullable GroupRecording recording;
     private volatile @Nullable EarlierEvents earlierEvents;
-    private volatile @Nullable StalePromotionWatch promotions;
-    private Runnable promotionSubscription = () -> {};
     private final AtomicLong actionCount = new AtomicLong();
     private volatile boolean isTestOfNodes;
     private boolean dirty;
@@ -180,10 +178,6 @@ public abstract class Group
         var previous = earlierEvents;
         if (previous != null) previous.stop();
         earlierEvents = new EarlierEvents(backend);
-        promotionSubscription.run();
-        var watch = new StalePromotionWatch(backend.defaults());
-        promotions = watch;
-        promotionSubscription = backend.subscribe(watch::onEvent);
     }
 
     private void closeRecording() {
@@ -470,7 +464,6 @@ public abstract class Group
     public void startProcess(int port) {
         log(node(port).name(), "--- restarted");
         backend.flushEvents();
-        Objects.requireNonNull(promotions).onRestart(node(port).name());
         backend.restart(port);
     }
 
@@ -613,7 +606,6 @@ public abstract class Group
         backend.flushEvents();
         List<FaultWatch.Doubt> caveats = new ArrayList<>(doubts.caveats());
         caveats.addAll(clientFaults.caveats());
-        Objects.requireNonNull(promotions).caveat().ifPresent(caveats::add);
         return caveats;
     }
 

@@ -2,26 +2,21 @@ package hearsay.simulations.group;
 
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.testbed.OwnDefaults;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /// The settings in which the servers of a group differ from stock Redis, although its test has not
 /// set them.
-///
-/// @param timeout the time after which a silent master counts as failed
-public record KitDefaults(OwnDefaults settings, Duration timeout) {
+public record KitDefaults(OwnDefaults settings) {
 
     /// @param redisConf the test's own lines
-    /// @param hasRealServers true if the servers lack Hearsay's own directives
-    public static KitDefaults of(
-            Topology topology, List<String> redisConf, boolean hasRealServers) {
+    public static KitDefaults of(Topology topology, List<String> redisConf) {
         long millis = topology.timeout().toMillis();
         OwnDefaults common = OwnDefaults.NONE.withLines(CommonDirectives.SERVER);
         OwnDefaults all =
                 switch (topology.kind()) {
                     case CLUSTER ->
-                            common.withLines(CommonDirectives.CLUSTER)
+                            common.withLines(CommonDirectives.ofCluster(millis))
                                     .with(OwnDefaults.NODE_TIMEOUT, millis);
                     case SENTINEL ->
                             common.with(OwnDefaults.DOWN_AFTER, millis)
@@ -36,15 +31,14 @@ public record KitDefaults(OwnDefaults settings, Duration timeout) {
                 .forEach(line -> others.add(line.strip().split("\\s+", 2)[0]));
         if (millis != CommonDirectives.DEFAULT_TIMEOUT_MILLIS)
             others.addAll(List.of(OwnDefaults.NODE_TIMEOUT, OwnDefaults.DOWN_AFTER));
-        if (hasRealServers) others.add("hearsay-separate-elections");
-        return new KitDefaults(all.without(others), topology.timeout());
+        return new KitDefaults(all.without(others));
     }
 
     /// Returns the defaults of separate processes, which accept DEBUG only from their own machine.
     public KitDefaults withLocalDebug() {
         String name = "enable-debug-command";
         return settings.values().containsKey(name)
-                ? new KitDefaults(settings.with(name, "local"), timeout)
+                ? new KitDefaults(settings.with(name, "local"))
                 : this;
     }
 

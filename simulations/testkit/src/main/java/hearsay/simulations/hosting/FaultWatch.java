@@ -9,9 +9,6 @@ import java.util.Optional;
 /// a caveat, which fails only the level `all`.
 public interface FaultWatch {
 
-    /// The name of the caveat about a result that stock Redis would not have had.
-    String DECISIVE_DEFAULT = "decisive-default";
-
     /// Every group implements this.
     interface Source {
         FaultWatch watchClientFault(long id);

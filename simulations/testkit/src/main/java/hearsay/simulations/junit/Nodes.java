@@ -40,7 +40,6 @@ public abstract class Nodes implements AutoCloseable {
     private @Nullable Tls tls;
 
     /// Whether an extension reports the caveats. Nodes that a program starts itself have none.
-    private volatile boolean areCaveatsReported;
 
     Nodes(ApplicationLogin login) {
         this.login = login;
@@ -167,7 +166,6 @@ public abstract class Nodes implements AutoCloseable {
 
     /// Like [#doubts], for those that fail a test only at [StrictLevel#ALL].
     List<String> caveats() {
-        areCaveatsReported = true;
         var caveats = new ArrayList<>(((FaultWatch.Source) group()).caveats());
         caveats.addAll(expectedFaults.caveats());
         return describeUnaccepted(caveats);
@@ -184,13 +182,6 @@ public abstract class Nodes implements AutoCloseable {
     /// it.
     void warnOfNoEffect(String text) {
         if (!expectedFaults.isInsideOptionally()) warn("no-effect", text);
-    }
-
-    private void warnOfDecisiveDefaults() {
-        areCaveatsReported = true;
-        for (var caveat : ((FaultWatch.Source) group()).caveats())
-            if (caveat.name().equals(FaultWatch.DECISIVE_DEFAULT))
-                warn(caveat.name(), caveat.text());
     }
 
     String describeDefaults() {
@@ -300,7 +291,6 @@ public abstract class Nodes implements AutoCloseable {
     @Override
     public void close() {
         var unapplied = expectedFaults.takeFailureOrWarn();
-        if (!areCaveatsReported) warnOfDecisiveDefaults();
         List<String> unaccepted = warnings();
         warnings.clear();
         group().close();

@@ -67,7 +67,11 @@ final class VirtualHosting implements Hosting, AutoCloseable {
         var plan =
                 WorldPlan.of(masters, replicas, Duration.ofMillis(nodeTimeoutMillis))
                         .withFirstPort(firstPort(common))
-                        .onLoopback(loopback(common, true, "none"));
+                        .onLoopback(
+                                loopback(
+                                        common,
+                                        CommonDirectives.ofCluster(nodeTimeoutMillis),
+                                        "none"));
         return bootstrap(new HostedCluster(open(plan, common)));
     }
 
@@ -88,7 +92,7 @@ final class VirtualHosting implements Hosting, AutoCloseable {
         var plan =
                 WorldPlan.ofSentinels(replicas, watch)
                         .withFirstPort(firstPort(common))
-                        .onLoopback(loopback(common, false, masterName));
+                        .onLoopback(loopback(common, "", masterName));
         var backend = open(plan, common);
         // The ports that the Sentinels have in real time, which a test may have configured.
         int port = plan.lastPort();
@@ -107,7 +111,7 @@ final class VirtualHosting implements Hosting, AutoCloseable {
                                         replicas, new ManagedPlan(downAfter, choice, false)),
                                 downAfter)
                         .withFirstPort(firstPort(common) + 2)
-                        .onLoopback(loopback(common, false, "none"));
+                        .onLoopback(loopback(common, "", "none"));
         var backend = open(plan, common);
         forward(backend.primaryPort(), ManagedService.RELAY_IP, ManagedService.PRIMARY_PORT);
         forward(backend.readerPort(), ManagedService.RELAY_IP, ManagedService.READER_PORT);
@@ -118,7 +122,7 @@ final class VirtualHosting implements Hosting, AutoCloseable {
         return common.firstPort() == 0 ? DEFAULT_FIRST_PORT : common.firstPort();
     }
 
-    private LoopbackPlan loopback(Common common, boolean isCluster, String masterName) {
+    private LoopbackPlan loopback(Common common, String directives, String masterName) {
         if (common.certificate() != null)
             throw new UnsupportedOperationException(
                     "virtual time has no TLS. Remove tls = true, or run this test without @Simulated.");
@@ -133,7 +137,7 @@ final class VirtualHosting implements Hosting, AutoCloseable {
         return new LoopbackPlan(
                 masterName,
                 CommonDirectives.SERVER
-                        + (isCluster ? CommonDirectives.CLUSTER : "")
+                        + directives
                         + user.directives()
                         + String.join("\n", lines)
                         + "\n",
@@ -158,7 +162,7 @@ final class VirtualHosting implements Hosting, AutoCloseable {
                 jvm,
                 log,
                 new KitUser(loopback.user(), loopback.password()),
-                KitDefaults.of(plan.topology(), common.redisConf(), servers.hasRealServers()),
+                KitDefaults.of(plan.topology(), common.redisConf()),
                 onHeal);
     }
 

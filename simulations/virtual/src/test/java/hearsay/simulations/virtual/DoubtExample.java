@@ -83,7 +83,7 @@ record DoubtExample(String text, int seeds, Optional<String> server, boolean isS
                             4,
                             Optional.empty(),
                             false);
-            case GUESSED_TIMEOUT, INCOMPLETE_COPY, COPIED_INPUT -> of(COPY);
+            case INCOMPLETE_COPY, COPIED_INPUT -> of(COPY);
             case AMBIGUOUS_PORT -> of(COPY + "faults = [{ at = 1s, pause = 7001, for = 10ms }]");
             case EARLY_END ->
                     of(
@@ -113,10 +113,6 @@ record DoubtExample(String text, int seeds, Optional<String> server, boolean isS
                     of(
                             PAIR
                                     + "world.capacity { commands = 10000, scale = 10 }, workloads = [{ kind = sets, reads = 0, rate = 1000, arrivals = independent }]");
-            case REDUCED_LOAD ->
-                    of(
-                            PAIR
-                                    + "world.capacity = 1000, workloads = [{ kind = sets, rate = 20, arrivals = independent }, { kind = counters, rate = 20 }]");
             case UNLIMITED_NODE, UNUSED_DURATION ->
                     of(
                             PAIR
@@ -127,7 +123,6 @@ record DoubtExample(String text, int seeds, Optional<String> server, boolean isS
                                     + "world.capacity.durations.dbsize = 500ms, faults = [{ at = 1s, send = 7000, command = DBSIZE }]");
             case MISSED_PEAK, MEMORY_MODEL -> of(PAIR + "world { data = 100mb, memory = 1gb }");
             case IGNORED_DIRECTIVE -> of(PAIR + "world.redis-conf.tcp-keepalive = 5");
-            case ADDED_PASSWORD -> of(PAIR + "world.redis-conf.requirepass = secret");
             case MODEL_DIFFERENCE ->
                     of(
                             PAIR
@@ -136,14 +131,12 @@ record DoubtExample(String text, int seeds, Optional<String> server, boolean isS
             case MISSING_INCLUDE -> of(PAIR + "include file(\"absent.conf\")");
             case EARLIER_RELEASE -> of(PAIR + "world.notes = [\"The copy ignores open slots.\"]");
             case REAL_SERVERS -> onRealServer(PAIR);
-            case DECISIVE_DEFAULT ->
-                    of(
-                            "lasts = 9s, limits = [\"worst failover < 8s\"], steps = [{ crash = 7000 }, { expect = elected, within = 8s }]");
+            case IDEAL_CLIENT -> of(PAIR + CLIENT);
             case CLIENT_LIBRARY ->
                     of(PAIR + "workloads = [{ kind = sets, clients = 1, rate = 20, retry {} }]");
             case UNLIKE_COPY -> of(PAIR + "world.origins.replaced.appendonly = yes");
-            case SIMPLIFICATION, UNLIKE_STOCK -> of(PAIR);
-            case FEW_SEEDS, MISSED_GOAL, DEVELOPMENT_BUILD ->
+            case SIMPLIFICATION -> of(PAIR);
+            case FEW_SEEDS, MISSED_GOAL, WORSE_LIBRARY, DEVELOPMENT_BUILD ->
                     throw new IllegalArgumentException(
                             kind + " belongs to one command, and has a test of its own");
         };

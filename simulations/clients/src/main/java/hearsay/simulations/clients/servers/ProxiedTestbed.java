@@ -13,6 +13,7 @@ import hearsay.node.proxy.ManagedPrimary;
 import hearsay.node.proxy.NodeAddress;
 import hearsay.node.proxy.OldConnections;
 import hearsay.simulations.fault.Topology;
+import hearsay.simulations.group.CommonDirectives;
 import hearsay.simulations.launch.LaunchPlan;
 import hearsay.simulations.launch.ProcessTestbed;
 import hearsay.simulations.launch.TemporaryCluster;
@@ -116,7 +117,10 @@ public final class ProxiedTestbed implements LiveTestbed {
                         .firstPort(0)
                         .failoverTimeout(topology.timeout().multipliedBy(10))
                         .directive("repl-ping-replica-period", 1)
-                        .directive("cluster-replica-validity-factor", 0);
+                        .directive(
+                                "cluster-replica-validity-factor",
+                                CommonDirectives.validityFactor(topology.timeout().toMillis()))
+                        .withSavePoints();
         for (String user : users) plan.directive("user", user);
         return plan;
     }

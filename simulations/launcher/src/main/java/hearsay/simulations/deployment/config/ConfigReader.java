@@ -212,9 +212,7 @@ public final class ConfigReader {
                 isCertain,
                 "%s %s to start with %s (%s): %s. Correct or remove that line."
                         .formatted(
-                                isVersionExact
-                                        ? "a server of " + version.lineId()
-                                        : "the server",
+                                isVersionExact ? "a server of " + version.lineId() : "the server",
                                 isCertain ? "refuses" : "may refuse",
                                 culprit.tableName(),
                                 culprit.location(),

@@ -98,10 +98,7 @@ final class ShownSettings {
         SortedMap<String, String> directives = new TreeMap<>();
         shown.forEach((name, value) -> {
             String text = value.isEmpty() ? "\"\"" : value;
-            boolean hasOtherDefault =
-                    WorldConfig.DEFAULTS.containsKey(name) || name.equals(SYNC_DELAY);
-            if (canCopy(name, text) && (hasOtherDefault || !stock.isDefault(name, text)))
-                directives.put(name, text);
+            if (canCopy(name, text) && !stock.isDefault(name, text)) directives.put(name, text);
         });
         return directives;
     }

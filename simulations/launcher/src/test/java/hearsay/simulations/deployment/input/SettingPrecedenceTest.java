@@ -11,7 +11,6 @@ import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioFormatter;
-import hearsay.simulations.testbed.OwnDefaults;
 import hearsay.simulations.world.ModelledDirectives;
 import hearsay.simulations.world.Origin;
 import hearsay.simulations.world.SettingDoubts;
@@ -88,18 +87,15 @@ class SettingPrecedenceTest {
         var excerpt = load("choose-retries", NODES + "rdb-del-sync-files no", Map.of());
 
         assertThat(whole.world().nodeTimeout()).hasSeconds(15);
-        assertThat(subjects(whole, Kind.UNLIKE_STOCK)).isEmpty();
         assertThat(subjects(whole, Kind.UNLIKE_COPY)).isEmpty();
-        assertThat(subjects(excerpt, Kind.UNLIKE_STOCK))
-                .containsExactly("cluster-node-timeout 2000", "save \"\"");
+        assertThat(excerpt.world().nodeTimeout()).hasSeconds(2);
     }
 
     @Test
-    void the_users_scenario_keeps_the_defaults_for_which_its_times_were_written()
-            throws IOException {
+    void a_copy_that_shows_no_timeout_has_the_stock_one() throws IOException {
         var scenario = read("", Map.of("like", write(NODES + "port 6379")));
 
-        assertThat(subjects(scenario, Kind.UNLIKE_STOCK)).contains("cluster-node-timeout 2000");
+        assertThat(scenario.world().nodeTimeout()).hasSeconds(15);
     }
 
     @Test
@@ -159,15 +155,6 @@ class SettingPrecedenceTest {
         assertThatThrownBy(() -> load("choose-down-after", "hello", Map.of()))
                 .hasMessageContaining("input.txt")
                 .hasMessageNotContaining("taken from the real cluster");
-    }
-
-    @Test
-    void a_directive_of_which_the_user_sets_one_parameter_is_still_named() throws IOException {
-        var study = load("choose-memory", NODES, Map.of("buffer", "256mb", "node-timeout", "3s"));
-
-        assertThat(subjects(study, Kind.UNLIKE_STOCK))
-                .contains(LIMIT + " replica 256mb 0 60")
-                .noneMatch(setting -> setting.contains("timeout"));
     }
 
     @Test
@@ -241,7 +228,7 @@ class SettingPrecedenceTest {
     }
 
     private static List<String> subjects(Scenario scenario, Kind kind) {
-        return SettingDoubts.of(scenario.world(), OwnDefaults.NONE).stream()
+        return SettingDoubts.of(scenario.world()).stream()
                 .filter(doubt -> doubt.kind() == kind)
                 .map(Doubt::subject)
                 .toList();

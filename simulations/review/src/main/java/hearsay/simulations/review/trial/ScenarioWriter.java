@@ -75,11 +75,7 @@ public final class ScenarioWriter {
         for (Member sentinel : deployment.sentinels())
             portsById.put(
                     sentinel.id(), SentinelPlan.FIRST_PORT + portsById.size() - servers.size());
-        version =
-                deployment
-                        .version()
-                        .map(ReportedVersion::nearest)
-                        .orElse(ServerVersion.DEFAULT);
+        version = deployment.version().map(ReportedVersion::nearest).orElse(ServerVersion.DEFAULT);
         directives = new CopiedDirectives(deployment, servers, version);
         worldSection =
                 legend()

@@ -134,7 +134,10 @@ final class RealServers {
                 .failoverTimeout(
                         topology.timeout().multipliedBy(CommonDirectives.FAILOVER_TIMEOUT_FACTOR))
                 .directive("repl-ping-replica-period", 1)
-                .directive("cluster-replica-validity-factor", 0);
+                .directive(
+                        "cluster-replica-validity-factor",
+                        CommonDirectives.validityFactor(topology.timeout().toMillis()))
+                .withSavePoints();
     }
 
     private void addDirectives(LaunchPlan plan) {
@@ -168,8 +171,7 @@ final class RealServers {
     }
 
     KitDefaults defaults() {
-        return KitDefaults.of(topology, common.redisConf(), program instanceof NodeProgram.Server)
-                .withLocalDebug();
+        return KitDefaults.of(topology, common.redisConf()).withLocalDebug();
     }
 
     NodeProgram program() {
