@@ -11,6 +11,8 @@ import hearsay.gossip.model.NodeFlags;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.SlotRange;
 import hearsay.gossip.model.SlotSet;
+import hearsay.gossip.rules.Rules;
+import hearsay.gossip.version.Difference;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -22,7 +24,11 @@ class ClusterReportsTest {
     private static final GossipSettings SETTINGS =
             GossipSettings.DEFAULT.withNodeTimeoutMillis(MemberFixture.T);
 
-    private final MemberFixture fixture = new MemberFixture();
+    private final MemberFixture fixture =
+            new MemberFixture(
+                    GossipSettings.DEFAULT.withNodeTimeoutMillis(MemberFixture.T),
+                    null,
+                    Rules.REDIS.with(Difference.SHARDS_SKIPS_FAILED_MASTER));
     private final List<MemberFixture.Peer> peers = fixture.addPeers(3);
     private final MemberFixture.Peer master = peers.get(0);
     private final MemberFixture.Peer replica = peers.get(1);

@@ -54,17 +54,21 @@ class SetSlotHandlerTest {
         assertRejected(source, "0", "MOVING", id(target), invalidArgsError);
         assertRejected(source, "0", "NODE", "", invalidArgsError);
         assertRejected(source, "0", "STABLE", id(target), invalidArgsError);
-        assertRejected(source, "0", "STABLE TIMEOUT", "", "Missing timeout value");
-        assertRejected(source, "0", "STABLE TIMEOUT -1", "", "timeout is negative");
-        assertRejected(
-                source, "0", "STABLE TIMEOUT 1.5", "", "timeout is not an integer or out of range");
+        assertRejected(source, "0", "STABLE TIMEOUT 50", "", invalidArgsError);
     }
 
     @Test
-    @DisplayName("48: accepts a timeout for replicating the change")
+    @DisplayName("48: Valkey accepts a timeout for replicating the change")
     void parses_timeout_option() {
-        assertThat(parse(source, "0 STABLE").timeoutMillis()).isEqualTo(SetSlot.NO_TIMEOUT_GIVEN);
-        assertThat(parse(source, "0 stable timeout 50").timeoutMillis()).isEqualTo(50);
+        assertThat(parseWithTimeout("0 STABLE").timeoutMillis())
+                .isEqualTo(SetSlot.NO_TIMEOUT_GIVEN);
+        assertThat(parseWithTimeout("0 stable timeout 50").timeoutMillis()).isEqualTo(50);
+        assertThatThrownBy(() -> parseWithTimeout("0 STABLE TIMEOUT"))
+                .hasMessage("ERR Missing timeout value");
+        assertThatThrownBy(() -> parseWithTimeout("0 STABLE TIMEOUT -1"))
+                .hasMessage("ERR timeout is negative");
+        assertThatThrownBy(() -> parseWithTimeout("0 STABLE TIMEOUT 1.5"))
+                .hasMessage("ERR timeout is not an integer or out of range");
     }
 
     @Test
@@ -293,9 +297,8 @@ class SetSlotHandlerTest {
         cluster.run(2_000);
         assertThat(cluster.isConverged()).isTrue();
         assertThat(source.member().ownerOf(SLOT)).isEqualTo(target.id());
-        // If the slot stayed open, clients would be redirected to the target should the slot ever
-        // return.
-        assertThat(source.member().nodes(false)).doesNotContain("[");
+        // As in Redis, the slot stays open until the source gets SETSLOT too.
+        assertThat(source.member().nodes(false)).contains("[0->-");
         assertThat(source.droppedSlots.contains(SLOT)).isTrue();
     }
 
@@ -391,8 +394,8 @@ class SetSlotHandlerTest {
 
     @Test
     @DisplayName(
-            "47: An epoch collision blocking a migration: an import never completes with a shared epoch")
-    void finishing_import_bumps_shared_epoch() {
+            "47: An epoch collision blocking a migration: as in Redis, an import can complete with a shared epoch")
+    void finishing_import_keeps_a_shared_greatest_epoch() {
         var fixture = new MemberFixture();
         var source = fixture.addPeers(2).getFirst();
         source.slots = SlotSet.range(0, 16383);
@@ -407,12 +410,12 @@ class SetSlotHandlerTest {
         source.currentEpoch = 6;
         source.send(new Fail(source.header(0), new NodeId(UNKNOWN_ID)));
         fixture.runCommand(m -> setSlot(m, 0, "0 NODE " + m.myId().hex(), fixture.now));
-        assertThat(fixture.member.myConfigEpoch()).isEqualTo(7);
+        assertThat(fixture.member.myConfigEpoch()).isEqualTo(6);
         assertThat(
                         MemberFixture.sentMessages(
                                 fixture.member.on(new Event.Saved(), fixture.now), Pong.class))
                 .isNotEmpty()
-                .allMatch(pong -> pong.header().configEpoch() == 7);
+                .allMatch(pong -> pong.header().configEpoch() == 6);
     }
 
     private List<Pong> pongsWhenSaved(MemberHost host) {
@@ -450,6 +453,10 @@ class SetSlotHandlerTest {
     private static List<Effect> setSlot(Member member, int keys, String text, long now) {
         var request = member.parseSetSlot(List.of(text.split(" ")), _ -> keys, false);
         return member.setSlot(request, _ -> keys, false, now);
+    }
+
+    private static SetSlot parseWithTimeout(String text) {
+        return SetSlot.parse(List.of(text.split(" ")), /* acceptsTimeout= */ true);
     }
 
     private static SetSlot parse(MemberHost host, String text) {

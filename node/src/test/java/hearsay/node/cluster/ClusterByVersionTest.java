@@ -46,8 +46,8 @@ class ClusterByVersionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"redis-7.2, true", "redis-7.2.11, false", "valkey-8.0, true"})
-    void setslot_reaches_replicas_except_in_real_redis(String version, boolean isReplicated) {
+    @CsvSource({"redis-7.2, false", "valkey-8.0, true"})
+    void setslot_reaches_replicas_only_in_valkey(String version, boolean isReplicated) {
         var cluster = new Cluster(version);
         assertThat(cluster.setSlot(cluster.source, "MIGRATING " + id(cluster.target), 50))
                 .isEqualTo("OK");
@@ -152,8 +152,8 @@ class ClusterByVersionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"redis-7.2, true", "redis-7.2.11, false", "valkey-9.0, true"})
-    void new_replica_gets_open_slots_except_from_exact_redis(String version, boolean isSent) {
+    @CsvSource({"redis-7.2, false", "valkey-9.0, true"})
+    void new_replica_gets_open_slots_only_from_valkey(String version, boolean isSent) {
         var cluster = new Cluster(version);
         cluster.setSlot(cluster.target, "IMPORTING " + id(cluster.source), 50);
         cluster.replica.call("CLUSTER REPLICATE " + id(cluster.target));

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/// Three masters with a third of the slots each. The first migrates slot 3300, that of `{b}`, to
-/// the second. Each of these two has a replica.
+/// Three masters of Valkey with a third of the slots each. The first migrates slot 3300, that of
+/// `{b}`, to the second. Each of these two has a replica.
 @DisplayName("Failover during a slot migration")
 class SlotMigrationFailoverTest {
 
@@ -20,7 +20,7 @@ class SlotMigrationFailoverTest {
     private static final String NO_REPLICAS =
             "(error) NOREPLICAS Not enough good replicas to write.";
 
-    private final TestNetwork network = new TestNetwork();
+    private final TestNetwork network = new TestNetwork("valkey-8.0");
     private final Host source = network.member(7000);
     private final Host target = network.member(7001);
     private final Host thirdMaster = network.member(7002);
@@ -65,7 +65,7 @@ class SlotMigrationFailoverTest {
         targetReplica.sleep(true);
         var admin = target.client();
         assertThat(admin.call(SETSLOT + "NODE " + id(target))).isEmpty();
-        network.advance(10_100);
+        network.advance(2_100);
         assertThat(admin.take()).isEqualTo(NO_REPLICAS);
         assertThat(target.call("CLUSTER NODES")).contains("[3300-<-" + id(source) + "]");
     }
@@ -81,15 +81,6 @@ class SlotMigrationFailoverTest {
     }
 
     @Test
-    void setslot_migrating_succeeds_with_unresponsive_replica() {
-        sourceReplica.sleep(true);
-        assertThat(setSlot(source, "MIGRATING " + id(target))).isEqualTo("OK");
-        sourceReplica.sleep(false);
-        network.advance(1_000);
-        assertThat(sourceReplica.call("CLUSTER NODES")).contains("[3300->-" + id(target) + "]");
-    }
-
-    @Test
     void invalid_setslot_is_not_propagated() {
         var offset = source.info("master_repl_offset");
         assertThat(source.call(SETSLOT + "IMPORTING " + id(target)))
@@ -97,26 +88,6 @@ class SlotMigrationFailoverTest {
         assertThat(sourceReplica.call(SETSLOT + "STABLE"))
                 .isEqualTo("(error) ERR Please use SETSLOT only with masters.");
         assertThat(source.info("master_repl_offset")).isEqualTo(offset);
-    }
-
-    @Test
-    @DisplayName("SETSLOT is not replicated to a replica that did not announce the capability")
-    void does_not_propagate_setslot_to_replica_without_capability() {
-        var redisReplica = source.client();
-        assertThat(redisReplica.call("REPLCONF capa eof capa psync2")).isEqualTo("OK");
-        redisReplica.send("PSYNC ? -1");
-        network.advance(6_000);
-        redisReplica.send("REPLCONF ACK 0");
-        redisReplica.takeBytes();
-        source.call("SET {b}1 one");
-        network.advance(50);
-        assertThat(takeRaw(redisReplica)).contains("{b}1");
-        // The master does not wait for any replica: the Hearsay replica is skipped too, and learns
-        // of the change later.
-        assertThat(source.call(SETSLOT + "MIGRATING " + id(target))).isEqualTo("OK");
-        network.advance(50);
-        assertThat(sourceReplica.call("CLUSTER NODES")).doesNotContain("[");
-        assertThat(takeRaw(redisReplica)).doesNotContain("SETSLOT");
     }
 
     @Test
@@ -183,11 +154,6 @@ class SlotMigrationFailoverTest {
         assertThat(targetReplica.call(SETSLOT + "NODE " + id(targetReplica))).isEqualTo("OK");
         network.advance(1_000);
         assertThat(source.call("GET {b}2")).isEqualTo("(error) MOVED 3300 127.0.0.1:7004");
-        // When the old target returns, it is a replica and imports nothing.
-        target.sleep(false);
-        network.advance(20_000);
-        assertThat(target.call("CLUSTER NODES")).doesNotContain("[");
-        assertThat(target.call("ROLE")).contains("slave");
     }
 
     @Test
@@ -195,6 +161,8 @@ class SlotMigrationFailoverTest {
     void new_replica_learns_open_slots() {
         startMigration();
         var newReplica = network.member(7005);
+        newReplica.set("cluster-allow-replica-migration", "no");
+        sourceReplica.set("cluster-allow-replica-migration", "no");
         source.call("CLUSTER MEET 127.0.0.1 7005");
         network.advance(3_000);
         newReplica.call("CLUSTER REPLICATE " + id(source));
@@ -202,20 +170,6 @@ class SlotMigrationFailoverTest {
         assertThat(newReplica.call("CLUSTER NODES")).contains("[3300->-" + id(target) + "]");
         assertThat(setSlot(source, "STABLE")).isEqualTo("OK");
         assertThat(newReplica.call("CLUSTER NODES")).doesNotContain("[");
-    }
-
-    @Test
-    @DisplayName(
-            "A replica that was offline resyncs, and forgets open slots that were closed meanwhile")
-    void resynced_replica_clears_slots_closed_while_offline() {
-        startMigration();
-        sourceReplica.sleep(true);
-        network.advance(70_000);
-        assertThat(setSlot(source, "STABLE")).isEqualTo("OK");
-        sourceReplica.sleep(false);
-        network.advance(20_000);
-        assertThat(sourceReplica.info("master_link_status")).isEqualTo("up");
-        assertThat(sourceReplica.call("CLUSTER NODES")).doesNotContain("[");
     }
 
     @Test

@@ -88,7 +88,7 @@ final class NewerCommands {
             text.append(
                     "| `%s` | %s | %d of %d | %s |\n"
                             .formatted(
-                                    version,
+                                    version.lineId(),
                                     REFERENCE_RELEASES.getOrDefault(version, "none"),
                                     implementedCount,
                                     implementedCount + missingCount,

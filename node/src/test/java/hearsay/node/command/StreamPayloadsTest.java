@@ -88,7 +88,7 @@ class StreamPayloadsTest {
     }
 
     @Test
-    void dumps_in_format_readable_by_7_0() {
+    void dumps_streams_in_the_format_of_7_0() {
         var payload =
                 "13"
                         + NODES
@@ -101,7 +101,7 @@ class StreamPayloadsTest {
         client.request("DUMP", "k");
         var dump = new String(client.take(), ISO_8859_1);
         var bytes = dump.substring(dump.indexOf('\n') + 1, dump.length() - 2).getBytes(ISO_8859_1);
-        assertThat(HexFormat.of().formatHex(bytes)).startsWith("13").contains("0a00");
+        assertThat(HexFormat.of().formatHex(bytes)).startsWith("13").contains("0b00");
         assertThat(call("RESTORE", "again", "0", new String(bytes, ISO_8859_1))).isEqualTo("OK\n");
         assertThat(call("XINFO", "STREAM", "again", "FULL"))
                 .isEqualTo(call("XINFO", "STREAM", "k", "FULL"));

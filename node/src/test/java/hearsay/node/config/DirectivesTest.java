@@ -74,7 +74,6 @@ class DirectivesTest {
                         "hearsay-log-timestamp-format",
                         "hearsay-rules",
                         "hearsay-seed-nodes",
-                        "hearsay-separate-elections",
                         "hearsay-tls-library",
                         "hearsay-version");
     }

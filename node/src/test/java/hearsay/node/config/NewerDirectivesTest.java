@@ -33,7 +33,7 @@ class NewerDirectivesTest {
         var rows = loadRows();
         for (var line : rows) {
             var cells = line.split("\t", -1);
-            var expected = cells[1 + version.line().ordinal()];
+            var expected = cells[1 + ServerVersion.lines().indexOf(version.line())];
             assertThat(settings.getOrDefault(cells[0], "-")).as(cells[0]).isEqualTo(expected);
         }
         var names = rows.stream().map(line -> line.split("\t", -1)[0]).toList();

@@ -341,7 +341,7 @@ class RealRedisConfigIT {
             String output =
                     new String(
                             process.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
-            return output.replaceAll("\\(Redis 7[0-9.]+\\)", "(Redis 7.2.6)");
+            return output.replaceAll("\\(Redis 7[0-9.]+\\)", "(Redis 7.2.11)");
         } finally {
             process.destroyForcibly();
         }

@@ -102,7 +102,7 @@ class RedisConfTest {
                 .hasMessage(
                         """
 
-                        *** FATAL CONFIG FILE ERROR (Redis 7.2.6) ***
+                        *** FATAL CONFIG FILE ERROR (Redis 7.2.11) ***
                         Reading the configuration file, at line 3
                         >>> 'maxclients many'
                         argument couldn't be parsed into an integer
@@ -300,7 +300,7 @@ class RedisConfTest {
 
         assertThatThrownBy(() -> load("cluster-enabled yes\nreplicaof localhost 1\n"))
                 .hasMessage(
-                        "\n*** FATAL CONFIG FILE ERROR (Redis 7.2.6) ***\nreplicaof directive not allowed in cluster mode\n");
+                        "\n*** FATAL CONFIG FILE ERROR (Redis 7.2.11) ***\nreplicaof directive not allowed in cluster mode\n");
         assertThatThrownBy(() -> load("cluster-enabled yes\nport 55536\n"))
                 .hasMessageEndingWith("Your Redis port number must be 55535 or less.");
         assertThat(

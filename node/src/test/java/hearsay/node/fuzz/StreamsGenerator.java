@@ -14,53 +14,193 @@ final class StreamsGenerator implements Generator {
     private static final List<String> KEYS = List.of("a", "a", "b", "b", "c", "");
 
     // spotless:off
-    private static final List<String> NEW_IDS = List.of(
-            "0-*", "1-*", "1-*", "2-*", "2-*", "3-*", "3-*", "5-*", "5-*", "9-*", "1-1", "1-2", "2-1", "3-3", "4-0", "5-5", "7", "8-8",
-            "10-1", "0-0", "0-1", "18446744073709551615-*", "18446744073709551614-1", "-", "+", "1-", "x-*", "-1-*", "1--1", "01-*", "+9-*");
-    private static final List<String> IDS = List.of(
-            "0", "1", "2", "3", "0-0", "0-1", "1-0", "1-1", "1-2", "1-3", "1-4", "2-0", "2-1", "2-2", "2-3", "3-0", "3-1", "3-2", "3-3",
-            "3-4", "4-0", "5-0", "5-1", "5-5", "5-6", "7-0", "8-8", "9-0", "9-1", "10-1");
-    private static final List<String> UNUSUAL_IDS = List.of(
-            "18446744073709551615-18446744073709551615", "18446744073709551615", "18446744073709551616", "-", "+", "$", ">", "*", "1-*", "x",
-            "", "1-", "-1", "1-x", "1--1", " 1-1", "1-+2", "001-01", "1-1-1", "1-18446744073709551615", "(1-1", "9223372036854775808-1");
-    private static final List<String> RANGE_BOUNDS = List.of(
-            "-", "+", "-", "+", "(1-1", "(2-2", "(3", "(0-0", "(0", "(", "(-", "(+", "(18446744073709551615-18446744073709551615",
-            "1-18446744073709551615", "(1-18446744073709551615");
-    private static final List<String> COUNTS = List.of("0", "1", "2", "3", "5", "10", "100", "-1", "x", "9223372036854775807");
-    private static final List<String> LENGTHS = List.of("0", "1", "2", "3", "4", "5", "6", "8", "10", "15", "20", "-1", "x");
-    private static final List<String> IDLE_TIMES = List.of("0", "0", "0", "7200000", "7200000", "-1", "x", "9223372036854775807");
-    private static final List<String> COUNTER_VALUES = List.of("0", "1", "2", "3", "7", "100", "-1", "-2", "x", "9223372036854775807");
+    private static final List<String> NEW_IDS =
+            List.of(
+                    "0-*",
+                    "1-*",
+                    "1-*",
+                    "2-*",
+                    "2-*",
+                    "3-*",
+                    "3-*",
+                    "5-*",
+                    "5-*",
+                    "9-*",
+                    "1-1",
+                    "1-2",
+                    "2-1",
+                    "3-3",
+                    "4-0",
+                    "5-5",
+                    "7",
+                    "8-8",
+                    "10-1",
+                    "0-0",
+                    "0-1",
+                    "18446744073709551615-*",
+                    "18446744073709551614-1",
+                    "-",
+                    "+",
+                    "1-",
+                    "x-*",
+                    "-1-*",
+                    "1--1",
+                    "01-*",
+                    "+9-*");
+    private static final List<String> IDS =
+            List.of(
+                    "0", "1", "2", "3", "0-0", "0-1", "1-0", "1-1", "1-2", "1-3", "1-4", "2-0",
+                    "2-1", "2-2", "2-3", "3-0", "3-1", "3-2", "3-3", "3-4", "4-0", "5-0", "5-1",
+                    "5-5", "5-6", "7-0", "8-8", "9-0", "9-1", "10-1");
+    private static final List<String> UNUSUAL_IDS =
+            List.of(
+                    "18446744073709551615-18446744073709551615",
+                    "18446744073709551615",
+                    "18446744073709551616",
+                    "-",
+                    "+",
+                    "$",
+                    ">",
+                    "*",
+                    "1-*",
+                    "x",
+                    "",
+                    "1-",
+                    "-1",
+                    "1-x",
+                    "1--1",
+                    " 1-1",
+                    "1-+2",
+                    "001-01",
+                    "1-1-1",
+                    "1-18446744073709551615",
+                    "(1-1",
+                    "9223372036854775808-1");
+    private static final List<String> RANGE_BOUNDS =
+            List.of(
+                    "-",
+                    "+",
+                    "-",
+                    "+",
+                    "(1-1",
+                    "(2-2",
+                    "(3",
+                    "(0-0",
+                    "(0",
+                    "(",
+                    "(-",
+                    "(+",
+                    "(18446744073709551615-18446744073709551615",
+                    "1-18446744073709551615",
+                    "(1-18446744073709551615");
+    private static final List<String> COUNTS =
+            List.of("0", "1", "2", "3", "5", "10", "100", "-1", "x", "9223372036854775807");
+    private static final List<String> LENGTHS =
+            List.of("0", "1", "2", "3", "4", "5", "6", "8", "10", "15", "20", "-1", "x");
+    private static final List<String> IDLE_TIMES =
+            List.of("0", "0", "0", "7200000", "7200000", "-1", "x", "9223372036854775807");
+    private static final List<String> COUNTER_VALUES =
+            List.of("0", "1", "2", "3", "7", "100", "-1", "-2", "x", "9223372036854775807");
 
-    private static final List<String> PATTERNS = List.of(
-            "XADD sk new f v", "XADD sk new f v", "XADD sk new f v", "XADD sk new f v f v", "XADD sk new f v f v", "XADD sk new {f v}",
-            "XADD sk new ff", "XADD sk [NOMKSTREAM] new f v", "XADD sk [NOMKSTREAM] (MAXLEN|MINID) id new f v",
-            "XADD sk MAXLEN [=|~] length new f v", "XADD sk MINID [=|~] id new {f v}", "XADD sk MAXLEN ~ length LIMIT count new f v",
-            "XADD sk MINID ~ id LIMIT count [NOMKSTREAM] new f v", "XADD sk [LIMIT count] new f v", "XADD sk MAXLEN length MINID id new f v",
-            "XLEN sk", "XRANGE sk edge edge", "XRANGE sk id edge [COUNT count]", "XRANGE sk (id|odd) (id|odd|edge)", "XRANGE sk - +",
-            "XREVRANGE sk edge edge", "XREVRANGE sk edge id [COUNT count]", "XREVRANGE sk (id|odd) (id|odd|edge)", "XREVRANGE sk + -",
-            "XDEL sk {id}", "XDEL sk {id}", "XDEL sk {id} odd", "XDEL sk {id} {id} {id}",
-            "XTRIM sk MAXLEN [=|~] length", "XTRIM sk MINID [=|~] id", "XTRIM sk MAXLEN ~ length LIMIT count", "XTRIM sk MINID ~ (id|odd) LIMIT count",
-            "XTRIM sk MAXLEN length LIMIT count", "XTRIM sk LIMIT count", "XTRIM sk [MAXLEN length] [MINID id] [LIMIT count]",
-            "XREAD STREAMS sk id", "XREAD [COUNT count] STREAMS sk sk id id", "XREAD STREAMS sk (odd|id)", "XREAD STREAMS sk sk id",
-            "XREAD [COUNT count] [NOACK] [GROUP g c] STREAMS sk id", "XREAD BLOCK soon [COUNT count] STREAMS sk id", "XREAD BLOCK soon STREAMS sk $",
-            "XREADGROUP GROUP g c STREAMS sk >", "XREADGROUP GROUP g c COUNT count STREAMS sk >", "XREADGROUP GROUP g c COUNT count STREAMS sk >",
-            "XREADGROUP GROUP g c COUNT count NOACK STREAMS sk >", "XREADGROUP GROUP g c [COUNT count] [NOACK] STREAMS sk sk > >",
-            "XREADGROUP GROUP g c [COUNT count] STREAMS sk id", "XREADGROUP GROUP g c [COUNT count] STREAMS sk (odd|id)",
-            "XREADGROUP [COUNT count] [NOACK] GROUP g c STREAMS sk sk (>|id) (>|id)", "XREADGROUP GROUP g c BLOCK soon STREAMS sk >",
-            "XREADGROUP COUNT count NOACK STREAMS sk >",
-            "XGROUP CREATE sk g (id|0|0|$) MKSTREAM", "XGROUP CREATE sk g (id|0|0|$) MKSTREAM", "XGROUP CREATE sk g (id|0|0|$|odd) [MKSTREAM]",
-            "XGROUP CREATE sk g (id|$) [MKSTREAM] [ENTRIESREAD many] [MKSTREAM]", "XGROUP SETID sk g (id|odd|0|$)", "XGROUP SETID sk g (id|$|0) [ENTRIESREAD many]",
-            "XGROUP DESTROY sk g", "XGROUP CREATECONSUMER sk g c", "XGROUP DELCONSUMER sk g c", "XGROUP (CREATE|SETID) sk g id nonsense",
-            "XACK sk g {id}", "XACK sk g {id}", "XACK sk g {id} odd", "XACK sk g {id} {id}",
-            "XPENDING sk g", "XPENDING sk g - + count", "XPENDING sk g (id|edge|odd) (id|edge|odd) count [c]", "XPENDING sk g IDLE idle - + count [c]",
-            "XPENDING sk g [IDLE idle] (id|edge) (id|edge) count [c]", "XPENDING sk g IDLE idle", "XPENDING sk g - +",
-            "XCLAIM sk g c idle {id}", "XCLAIM sk g c idle {id} [JUSTID] [FORCE]", "XCLAIM sk g c 0 {id} FORCE", "XCLAIM sk g c 0 {id} IDLE 86400000",
-            "XCLAIM sk g c idle {id} [IDLE age] [RETRYCOUNT many] [FORCE] [JUSTID] [LASTID id]", "XCLAIM sk g c idle {id} TIME (1000|0|-1|x) [FORCE]",
-            "XCLAIM sk g c idle {id} odd", "XCLAIM sk g c 0 {id} {id} FORCE IDLE 86400000",
-            "XAUTOCLAIM sk g c idle (id|edge|odd|0|0)", "XAUTOCLAIM sk g c idle (0|id) [COUNT count] [JUSTID]", "XAUTOCLAIM sk g c 0 0 COUNT count",
-            "XINFO STREAM sk", "XINFO STREAM sk", "XINFO STREAM sk FULL", "XINFO STREAM sk FULL COUNT count", "XINFO STREAM sk nonsense", "XINFO GROUPS sk",
-            "XINFO GROUPS sk", "XINFO CONSUMERS sk g", "XINFO nonsense sk",
-            "XSETID sk id", "XSETID sk id [ENTRIESADDED many] [MAXDELETEDID id]", "XSETID sk (id|odd) [MAXDELETEDID (id|odd)]");
+    private static final List<String> PATTERNS =
+            List.of(
+                    "XADD sk new f v",
+                    "XADD sk new f v",
+                    "XADD sk new f v",
+                    "XADD sk new f v f v",
+                    "XADD sk new f v f v",
+                    "XADD sk new {f v}",
+                    "XADD sk new ff",
+                    "XADD sk [NOMKSTREAM] new f v",
+                    "XADD sk [NOMKSTREAM] (MAXLEN|MINID) id new f v",
+                    "XADD sk MAXLEN [=|~] length new f v",
+                    "XADD sk MINID [=|~] id new {f v}",
+                    "XADD sk MAXLEN ~ length LIMIT count new f v",
+                    "XADD sk MINID ~ id LIMIT count [NOMKSTREAM] new f v",
+                    "XADD sk [LIMIT count] new f v",
+                    "XADD sk MAXLEN length MINID id new f v",
+                    "XLEN sk",
+                    "XRANGE sk edge edge",
+                    "XRANGE sk id edge [COUNT count]",
+                    "XRANGE sk (id|odd) (id|odd|edge)",
+                    "XRANGE sk - +",
+                    "XREVRANGE sk edge edge",
+                    "XREVRANGE sk edge id [COUNT count]",
+                    "XREVRANGE sk (id|odd) (id|odd|edge)",
+                    "XREVRANGE sk + -",
+                    "XDEL sk {id}",
+                    "XDEL sk {id}",
+                    "XDEL sk {id} odd",
+                    "XDEL sk {id} {id} {id}",
+                    "XTRIM sk MAXLEN [=|~] length",
+                    "XTRIM sk MINID [=|~] id",
+                    "XTRIM sk MAXLEN ~ length LIMIT count",
+                    "XTRIM sk MINID ~ (id|odd) LIMIT count",
+                    "XTRIM sk MAXLEN length LIMIT count",
+                    "XTRIM sk LIMIT count",
+                    "XTRIM sk [MAXLEN length] [MINID id] [LIMIT count]",
+                    "XREAD STREAMS sk id",
+                    "XREAD [COUNT count] STREAMS sk sk id id",
+                    "XREAD STREAMS sk (odd|id)",
+                    "XREAD STREAMS sk sk id",
+                    "XREAD [COUNT count] [NOACK] [GROUP g c] STREAMS sk id",
+                    "XREAD BLOCK soon [COUNT count] STREAMS sk id",
+                    "XREAD BLOCK soon STREAMS sk $",
+                    "XREADGROUP GROUP g c STREAMS sk >",
+                    "XREADGROUP GROUP g c COUNT count STREAMS sk >",
+                    "XREADGROUP GROUP g c COUNT count STREAMS sk >",
+                    "XREADGROUP GROUP g c COUNT count NOACK STREAMS sk >",
+                    "XREADGROUP GROUP g c [COUNT count] [NOACK] STREAMS sk sk > >",
+                    "XREADGROUP GROUP g c [COUNT count] STREAMS sk id",
+                    "XREADGROUP GROUP g c [COUNT count] STREAMS sk (odd|id)",
+                    "XREADGROUP [COUNT count] [NOACK] GROUP g c STREAMS sk sk (>|id) (>|id)",
+                    "XREADGROUP GROUP g c BLOCK soon STREAMS sk >",
+                    "XREADGROUP COUNT count NOACK STREAMS sk >",
+                    "XGROUP CREATE sk g (id|0|0|$) MKSTREAM",
+                    "XGROUP CREATE sk g (id|0|0|$) MKSTREAM",
+                    "XGROUP CREATE sk g (id|0|0|$|odd) [MKSTREAM]",
+                    "XGROUP CREATE sk g (id|$) [MKSTREAM] [ENTRIESREAD many] [MKSTREAM]",
+                    "XGROUP SETID sk g (id|odd|0|$)",
+                    "XGROUP SETID sk g (id|$|0) [ENTRIESREAD many]",
+                    "XGROUP DESTROY sk g",
+                    "XGROUP CREATECONSUMER sk g c",
+                    "XGROUP DELCONSUMER sk g c",
+                    "XGROUP (CREATE|SETID) sk g id nonsense",
+                    "XACK sk g {id}",
+                    "XACK sk g {id}",
+                    "XACK sk g {id} odd",
+                    "XACK sk g {id} {id}",
+                    "XPENDING sk g",
+                    "XPENDING sk g - + count",
+                    "XPENDING sk g (id|edge|odd) (id|edge|odd) count [c]",
+                    "XPENDING sk g IDLE idle - + count [c]",
+                    "XPENDING sk g [IDLE idle] (id|edge) (id|edge) count [c]",
+                    "XPENDING sk g IDLE idle",
+                    "XPENDING sk g - +",
+                    "XCLAIM sk g c idle {id}",
+                    "XCLAIM sk g c idle {id} [JUSTID] [FORCE]",
+                    "XCLAIM sk g c 0 {id} FORCE",
+                    "XCLAIM sk g c 0 {id} IDLE 86400000",
+                    "XCLAIM sk g c idle {id} [IDLE age] [RETRYCOUNT many] [FORCE] [JUSTID] [LASTID id]",
+                    "XCLAIM sk g c idle {id} TIME (1000|0|-1|x) [FORCE]",
+                    "XCLAIM sk g c idle {id} odd",
+                    "XCLAIM sk g c 0 {id} {id} FORCE IDLE 86400000",
+                    "XAUTOCLAIM sk g c idle (id|edge|odd|0|0)",
+                    "XAUTOCLAIM sk g c idle (0|id) [COUNT count] [JUSTID]",
+                    "XAUTOCLAIM sk g c 0 0 COUNT count",
+                    "XINFO STREAM sk",
+                    "XINFO STREAM sk",
+                    "XINFO STREAM sk FULL",
+                    "XINFO STREAM sk FULL COUNT count",
+                    "XINFO STREAM sk nonsense",
+                    "XINFO GROUPS sk",
+                    "XINFO GROUPS sk",
+                    "XINFO CONSUMERS sk g",
+                    "XINFO nonsense sk",
+                    "XSETID sk id",
+                    "XSETID sk id [ENTRIESADDED many] [MAXDELETEDID id]",
+                    "XSETID sk (id|odd) [MAXDELETEDID (id|odd)]");
+
     // spotless:on
 
     @Override
@@ -117,17 +257,7 @@ final class StreamsGenerator implements Generator {
     public List<KnownDifference> knownDifferences() {
         return List.of(
                 KnownDifference.of("XINFO HELP", "the words are ours"),
-                KnownDifference.of("XGROUP HELP", "the words are ours"),
-                new KnownDifference(
-                        "a group's lag is counted as in 7.2.6; 7.2.11 counts it differently after a deletion or SETID",
-                        (args, actual, expected) ->
-                                args[0].equalsIgnoreCase("XINFO")
-                                        && withoutLag(actual).equals(withoutLag(expected))));
-    }
-
-    private static String withoutLag(String reply) {
-        return maskTimestamps(reply)
-                .replaceAll("\r\n(lag|entries-read)\r\n[^\r]*\r\n", "\r\n$1\r\n");
+                KnownDifference.of("XGROUP HELP", "the words are ours"));
     }
 
     /// Comparison for an auto-generated ID, which depends on each server's clock.

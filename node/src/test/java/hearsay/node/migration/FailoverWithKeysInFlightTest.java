@@ -29,7 +29,7 @@ class FailoverWithKeysInFlightTest {
 
         var migrateClient = source.client();
         migrateClient.send("MIGRATE 127.0.0.1 7003 {a}color 0 4000");
-        network.advance(4);
+        network.advance(2);
         network.partition(source, target);
         assertThat(replica.call("CLUSTER FAILOVER")).isEqualTo("OK");
         network.advance(2000);

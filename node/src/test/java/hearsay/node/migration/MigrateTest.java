@@ -173,8 +173,9 @@ class MigrateTest {
         assertThat(source.call("GET b")).isEqualTo("\"2\"");
         var targetClient = target.client();
         targetClient.call("SELECT 3");
+        // As in Redis, the key whose SELECT failed is in the database that was selected before.
         assertThat(targetClient.call("MGET a b c"))
-                .isEqualTo(formatArray("\"1\"", "(nil)", "\"3\""));
+                .isEqualTo(formatArray("\"1\"", "\"2\"", "\"3\""));
     }
 
     @Test

@@ -15,11 +15,11 @@ class DumpPayloadTest {
     private final DumpPayload dumpPayload = new DumpPayload(RdbWriter.Options.DEFAULT);
 
     @Test
-    void payloads_match_redis_7_0() {
+    void payloads_match_redis_7_2() {
         assertThat(hex(dumpPayload.of(StringValue.of(bytes("10")))))
-                .isEqualTo("00c00a0a006e9f57450eae63bb");
+                .isEqualTo("00c00a0b000740ea36f3318a32");
         assertThat(hex(dumpPayload.of(StringValue.of(bytes("hello")))))
-                .isEqualTo("000568656c6c6f0a006372df766534200a");
+                .isEqualTo("000568656c6c6f0b000aad620598abc983");
     }
 
     @Test

@@ -20,7 +20,7 @@ class RdbWriterTest {
                             w.writeHeader();
                             w.finish();
                         }))
-                .isEqualTo("524544495330303130" + "ff" + checksumHex("524544495330303130ff"));
+                .isEqualTo("524544495330303131" + "ff" + checksumHex("524544495330303131ff"));
     }
 
     @Test

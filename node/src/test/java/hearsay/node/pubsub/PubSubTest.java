@@ -199,7 +199,7 @@ class PubSubTest {
                 """
                 > HELLO 3 SETNAME x
                 1# "server" => "redis"
-                2# "version" => "7.2.6"
+                2# "version" => "7.2.11"
                 3# "proto" => (integer) 3
                 4# "id" => (integer) 1
                 5# "mode" => "standalone"

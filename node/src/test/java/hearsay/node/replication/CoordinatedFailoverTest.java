@@ -159,7 +159,7 @@ class CoordinatedFailoverTest {
     void waits_for_in_flight_migration() {
         var target = network.host(7002);
         master.client().send("MIGRATE 127.0.0.1 7002 color 0 4000");
-        network.advance(4);
+        network.advance(2);
         network.partition(master, target);
         assertThat(master.call("FAILOVER")).isEqualTo("OK");
         network.advance(2_000);

@@ -31,7 +31,7 @@ class FullSyncFormatTest {
         int eol = afterHeader.indexOf("\r\n");
         int length = Integer.parseInt(afterHeader.substring(1, eol));
         var rdb = afterHeader.substring(eol + 2, eol + 2 + length);
-        assertThat(rdb).startsWith("REDIS0010");
+        assertThat(rdb).startsWith("REDIS0011");
         assertThat(loadColorKey("$" + length + "\r\n" + rdb)).isEqualTo("red");
         assertThat(afterHeader.substring(eol + 2 + length))
                 .isEqualTo(

@@ -85,9 +85,8 @@ class SlowSnapshotTest {
                 .contains("current_save_keys_total:0", "current_save_keys_processed:0");
     }
 
-    /// Otherwise, in a cluster, it would outrank a replica that has all of the master's data.
     @Test
-    void replica_reports_offset_zero_during_full_sync() {
+    void replica_keeps_its_offset_until_a_full_sync_replaces_its_data() {
         var previousMaster = network.host(7002);
         replica.components().replication().replicateFrom("127.0.0.1", 7002);
         network.advance(7_000);
@@ -99,7 +98,7 @@ class SlowSnapshotTest {
         setDelay("rdb-key-save-delay", "10000");
         startReplicating();
         network.advance(1_000);
-        assertThat(replica.info("slave_repl_offset")).isEqualTo("0");
+        assertThat(Long.parseLong(replica.info("slave_repl_offset"))).isGreaterThan(KEY_COUNT);
         network.advance(8_000);
         assertThat(replica.info("master_link_status")).isEqualTo("up");
         assertThat(replica.info("slave_repl_offset"))

@@ -32,7 +32,7 @@ class LogLinesTest {
                     yes |                                  | Creating AOF base file appendonly.aof.1.base.rdb on server start
                     yes |                                  | Creating AOF incr file appendonly.aof.1.incr.aof on server start
                     yes | SET a 1, START                   | Reading RDB base file on AOF loading...
-                    yes | SET a 1, START                   | Loading RDB produced by version 7.2.6
+                    yes | SET a 1, START                   | Loading RDB produced by version 7.2.11
                     yes | SET a 1, START                   | RDB age 0 seconds
                     yes | SET a 1, START                   | RDB memory usage when created 0.
                     yes | SET a 1, START                   | RDB is base AOF

@@ -26,7 +26,7 @@ class HearsayVersionTest {
                 """
                 > CONFIG GET hearsay-version
                 1) "hearsay-version"
-                2) "redis-7.2"
+                2) "redis-7.2.11"
                 > DELIFEQ k v
                 (error) ERR unknown command 'DELIFEQ', with args beginning with: 'k' 'v'\s
                 > SET k v IFEQ v
@@ -61,9 +61,9 @@ class HearsayVersionTest {
                         """);
         assertThat(node.log())
                 .containsExactly(
-                        "DELIFEQ needs hearsay-version valkey-9.0; this node runs as redis-7.2",
+                        "DELIFEQ needs hearsay-version valkey-9.0; this node runs as redis-7.2.11",
                         "SET IFEQ needs hearsay-version redis-8.4 or valkey-8.1; this node"
-                                + " runs as redis-7.2");
+                                + " runs as redis-7.2.11");
     }
 
     @Test
@@ -76,7 +76,7 @@ class HearsayVersionTest {
                 .contains("Unknown Redis command");
         assertThat(node.log())
                 .containsExactly(
-                        "DELIFEQ needs hearsay-version valkey-9.0; this node runs as redis-7.2");
+                        "DELIFEQ needs hearsay-version valkey-9.0; this node runs as redis-7.2.11");
     }
 
     @Test
@@ -198,7 +198,7 @@ class HearsayVersionTest {
 
     @Test
     void rdb_magic_and_readable_formats_depend_on_version() {
-        assertThat(ServerVersion.REDIS_7_2_11.rdbMagic()).isEqualTo("REDIS0010");
+        assertThat(ServerVersion.REDIS_7_2_11.rdbMagic()).isEqualTo("REDIS0011");
         assertThat(ServerVersion.REDIS_7_4_7.rdbMagic()).isEqualTo("REDIS0012");
         assertThat(ServerVersion.VALKEY_9_0_3.rdbMagic()).isEqualTo("VALKEY080");
         for (var version : ServerVersion.values()) {

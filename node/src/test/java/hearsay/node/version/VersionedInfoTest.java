@@ -30,7 +30,8 @@ class VersionedInfoTest {
         var names = infoFieldNames(version);
         for (var line : loadRows()) {
             var cells = line.split("\t", -1);
-            boolean inRealServer = cells[1 + version.line().ordinal()].equals("+");
+            boolean inRealServer =
+                    cells[1 + ServerVersion.lines().indexOf(version.line())].equals("+");
             boolean isExpected = inRealServer && !OMITTED_FIELDS.contains(cells[0]);
             assertThat(names.contains(cells[0])).as(cells[0]).isEqualTo(isExpected);
         }

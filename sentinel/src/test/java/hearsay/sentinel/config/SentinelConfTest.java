@@ -194,7 +194,7 @@ final class SentinelConfTest {
     void invalid_line_error_reports_file_line_number_and_reason(String line, String reason) {
         assertThatThrownBy(() -> read("port 5000\n" + MONITOR_LINE + "sentinel " + line + "\n"))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("*** FATAL CONFIG FILE ERROR (Redis 7.2.6) ***")
+                .hasMessageContaining("*** FATAL CONFIG FILE ERROR (Redis 7.2.11) ***")
                 .hasMessageContaining("Reading the configuration file, at line 3")
                 .hasMessageContaining(">>> 'sentinel " + line + "'")
                 .hasMessageContaining("line 3 of /sentinel.conf")

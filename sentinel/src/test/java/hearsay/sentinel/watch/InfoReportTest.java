@@ -15,7 +15,7 @@ class InfoReportTest {
     void parses_replica_list_in_both_formats() {
         var report =
                 InfoReport.parse(
-                        "# Server\r\nredis_version:7.2.6\r\nrun_id:"
+                        "# Server\r\nredis_version:7.2.11\r\nrun_id:"
                                 + "a".repeat(40)
                                 + "\r\n\r\n# Replication\r\nrole:master\r\nconnected_slaves:2\r\n"
                                 + "slave0:ip=10.0.0.2,port=6380,state=online,offset=5,lag=0\r\n"

@@ -3,6 +3,7 @@ package hearsay.simulations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import hearsay.node.version.ServerVersion;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFormatter;
 import hearsay.tiers.StoredData;
@@ -43,6 +44,16 @@ class StoredScenarioSettingsTest {
         // This release saved `any` as `all`, and SavedScenariosIT checks that it is restored.
         if (name.contains("6e5424234"))
             stored.keySet().removeAll(List.of("/steps/1/node", "/steps/1/from"));
+
+        // A version is saved with its patch number, and each release of redis-py has its own name.
+        stored.replaceAll((key, value) ->
+                key.endsWith("version")
+                        ? ServerVersion.fromId(value).orElseThrow().id()
+                        : key.endsWith("/library")
+                                ? value.replace("redis-py", "redis-py-7")
+                                : value);
+        stored.keySet()
+                .removeIf(key -> key.matches(".*/(origins/hearsay.*|hearsay-separate-elections)"));
 
         var scenario = ScenarioCatalogue.find(file.toString(), new TreeMap<>());
 

@@ -143,7 +143,7 @@ class ConnectionCommandsTest {
                  1) "server"
                  2) "redis"
                  3) "version"
-                 4) "7.2.6"
+                 4) "7.2.11"
                  5) "proto"
                  6) (integer) 2
                  7) "id"
@@ -156,7 +156,7 @@ class ConnectionCommandsTest {
                 14) (empty array)
                 > HELLO 3 SETNAME anna
                 1# "server" => "redis"
-                2# "version" => "7.2.6"
+                2# "version" => "7.2.11"
                 3# "proto" => (integer) 3
                 4# "id" => (integer) 1
                 5# "mode" => "standalone"

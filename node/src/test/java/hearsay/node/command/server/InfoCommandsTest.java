@@ -73,7 +73,7 @@ class InfoCommandsTest {
     void reports_redis_and_hearsay_versions() {
         var fields = queryFields(new TestNode("--port", "7001"), "INFO", "server");
         assertThat(fields)
-                .containsEntry("redis_version", "7.2.6")
+                .containsEntry("redis_version", "7.2.11")
                 .containsEntry("redis_mode", "standalone")
                 .containsEntry("tcp_port", "7001")
                 .containsEntry("process_id", "4242")

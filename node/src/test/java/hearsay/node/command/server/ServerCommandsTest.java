@@ -242,7 +242,7 @@ class ServerCommandsTest {
         assertTranscript(
                 """
                 > LOLWUT
-                "Redis ver. 7.2.6\\n"
+                "Redis ver. 7.2.11\\n"
                 > LOLWUT VERSION x
                 (error) ERR value is not an integer or out of range
                 """);
@@ -250,7 +250,7 @@ class ServerCommandsTest {
             var client = new TestNode().connect();
             client.request("LOLWUT", "VERSION", version, "20", "4", "3");
             var output = new String(client.take(), StandardCharsets.UTF_8);
-            assertThat(output).endsWith("Redis ver. 7.2.6\n\r\n");
+            assertThat(output).endsWith("Redis ver. 7.2.11\n\r\n");
             assertThat(output.lines().count()).isGreaterThan(4);
         }
     }

@@ -77,7 +77,7 @@ record Draft(long seed, List<String> entries) {
     }
 
     boolean hasIndependentArrivals() {
-        return has("^workload.(retry|arrivals = independent)");
+        return !has("^workload.arrivals = after-reply");
     }
 
     /// Returns the text of the scenario file.

@@ -28,10 +28,12 @@ final class Generator {
     /// Returns the next scenario. Its features may contradict each other, so that it is refused.
     Draft next() {
         Draft draft = combineFeatures();
-        // A copied deployment gets no password that it lacks, and its replicas would never sync.
-        return draft.has("^world.like") && draft.has("requirepass")
-                ? draft.with("world.redis-conf.masterauth = secret")
-                : draft;
+        if (!draft.has("requirepass")) return draft;
+        // Without their logins, replicas would never sync, and Sentinels would see no master.
+        Draft withLogin = draft.with("world.redis-conf.masterauth = secret");
+        return draft.has("^world.sentinels.count") && !draft.has("sentinel-conf")
+                ? withLogin.with("world.sentinels.sentinel-conf = [\"auth-pass secret\"]")
+                : withLogin;
     }
 
     private Draft combineFeatures() {

@@ -29,7 +29,9 @@ final class LossRecount {
 
     static void check(Run run, Findings findings) {
         List<Call> acknowledged =
-                run.calls().stream().filter(call -> call.isWrite() && call.isOk()).toList();
+                run.calls().stream()
+                        .filter(call -> call.isWrite() && call.isOk() && !run.failedInWait(call))
+                        .toList();
         if (acknowledged.isEmpty()) return;
         Answer answer = run.answer();
         long confirmed =

@@ -117,7 +117,9 @@ final class RequestRecount {
         long possible =
                 run.requests().stream().filter(counts.or(call -> call.end() > end)).count()
                         + run.calls().stream()
-                                .filter(call -> call.command().equals("WAIT") && !call.isOk())
+                                .filter(call ->
+                                        call.command().equals("WAIT")
+                                                && (!call.isOk() || call.reply().equals("0")))
                                 .count();
         return new Range(metric, (double) certain, (double) possible);
     }

@@ -37,6 +37,13 @@ record Run(Draft draft, Answer answer, List<Call> calls, List<Event> log, String
                 .orElse(request);
     }
 
+    /// Returns whether a write has a WAIT that did not confirm it.
+    boolean failedInWait(Call write) {
+        if (!draft.has("^workload.wait")) return false;
+        Call last = lastCallOf(write);
+        return last.command().equals("WAIT") && (!last.isOk() || last.reply().equals("0"));
+    }
+
     /// Returns the events from time 0 on whose word matches a regular expression.
     List<Event> events(String words) {
         var isWanted = Pattern.compile(words).asMatchPredicate();

@@ -106,7 +106,9 @@ final class ServiceEstimates {
                         && request.start() < end - IN_FLIGHT_SECONDS
                         && run.events("fault|heal|start|resume").stream()
                                 .anyMatch(event -> Math.abs(event.time() - end) < 0.001);
-        return last.isServed() && !wasHealed ? last.end() : POSITIVE_INFINITY;
+        return last.isServed() && !run.failedInWait(request) && !wasHealed
+                ? last.end()
+                : POSITIVE_INFINITY;
     }
 
     /// The history lacks due times, but clients that do not wait send the same requests when they

@@ -128,7 +128,7 @@ final class JedisIT {
         var config = DefaultJedisClientConfig.builder().resp3().build();
         try (var jedis = new Jedis("127.0.0.1", cluster.port(0), config)) {
             assertThat(jedis.ping()).isEqualTo("PONG");
-            assertThat(jedis.info("server")).contains("redis_version:7.2.6");
+            assertThat(jedis.info("server")).contains("redis_version:7.2.11");
             assertThat(jedis.clientSetname("visitor")).isEqualTo("OK");
             assertThat(jedis.clientList()).contains("name=visitor").contains("lib-name=jedis");
             assertThat(jedis.commandCount()).isGreaterThan(50);

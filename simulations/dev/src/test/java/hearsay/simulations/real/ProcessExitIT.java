@@ -45,7 +45,7 @@ final class ProcessExitIT {
         try (var node = LaunchedNode.start(0, directory, file.toString())) {
             assertThat(node.awaitExit()).isEqualTo(1);
             assertThat(node.output())
-                    .contains("*** FATAL CONFIG FILE ERROR (Redis 7.2.6) ***")
+                    .contains("*** FATAL CONFIG FILE ERROR (Redis 7.2.11) ***")
                     .contains("Reading the configuration file, at line " + lineNumber)
                     .contains(line)
                     .contains(reason)

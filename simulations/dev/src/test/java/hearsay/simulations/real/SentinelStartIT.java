@@ -58,7 +58,7 @@ final class SentinelStartIT {
         assertThat(result.output())
                 .contains(
                         """
-                        *** FATAL CONFIG FILE ERROR (Redis 7.2.6) ***
+                        *** FATAL CONFIG FILE ERROR (Redis 7.2.11) ***
                         Reading the configuration file, at line 3
                         >>> 'sentinel monitor m 127.0.0.1 6380 2'
                         Duplicate master name.

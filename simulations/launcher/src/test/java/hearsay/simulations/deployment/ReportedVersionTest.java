@@ -19,7 +19,7 @@ class ReportedVersionTest {
                     redis_version:7.2.4                               | redis-7.2.6, the nearest to Redis 7.2.4
                     redis_version:7.2.10                              | redis-7.2.11, the nearest to Redis 7.2.10
                     redis_version:6.0.16                              | redis-7.2.6, the nearest to Redis 6.0.16
-                    redis_version:8.6.2                               | redis-8.4, the nearest to Redis 8.6.2
+                    redis_version:8.6.2                               | redis-8.4.0, the nearest to Redis 8.6.2
                     redis_version:7.2.4 server_name:valkey valkey_version:9.0.3 | valkey-9.0.3
                     redis_version:7.2.4 server_name:valkey valkey_version:8.0.5 | valkey-8.0.9, the nearest to Valkey 8.0.5
                     redis_version:7.2.4 server_name:valkey valkey_version:8.1.3 | valkey-8.1.7, the nearest to Valkey 8.1.3

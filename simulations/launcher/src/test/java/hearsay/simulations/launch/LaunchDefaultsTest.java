@@ -20,6 +20,6 @@ class LaunchDefaultsTest {
                                 List.of(List.of("save", "900", "1")),
                                 List.of(copied)))
                 .contains(
-                        "Unlike your deployment: appendonly. Unlike stock Redis: rdb-del-sync-files yes, repl-diskless-sync-delay 0.");
+                        "Unlike your deployment: appendonly. Unlike stock Redis: repl-diskless-sync-delay 0.");
     }
 }

@@ -2,6 +2,7 @@ package hearsay.simulations.search;
 
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioFile;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,7 +37,13 @@ public final class DrawnScenarios {
                     Map.of(),
                     Map.of(),
                     Map.of("requirepass", "secret", "masterauth", "secret"),
-                    Map.of("world.redis-conf.user", "default off"));
+                    Map.of(
+                            "world.redis-conf.user",
+                            "default off",
+                            "masteruser",
+                            "hearsay",
+                            "masterauth",
+                            "simulated"));
 
     private static final List<String> DISK_FAULTS =
             List.of(
@@ -46,7 +53,62 @@ public final class DrawnScenarios {
                     "unreadable-file = %s, file = dump.rdb, for = 3s",
                     "lose-file = %s, file = dump.rdb");
 
+    private static final List<String> STOCK_WORLDS =
+            List.of(
+                    "masters = 3, replicas = 1",
+                    "masters = 3, replicas = 1",
+                    "masters = 1, replicas = 2, sentinels.count = 3",
+                    "standalone = yes, replicas = 1");
+
+    /// Each takes a target and a duration.
+    private static final List<String> STOCK_FAULTS =
+            List.of(
+                    "crash = %s, for = %sms",
+                    "stop = %s, for = %sms",
+                    "power-cut = %s, for = %sms",
+                    "pause = %s, for = %sms",
+                    "isolate = %s, for = %sms",
+                    "isolate = %s, clients = both-sides, for = %sms",
+                    "mute = %s, for = %sms",
+                    "full-disk = %s, for = %sms");
+
     private DrawnScenarios() {}
+
+    /// Draws a scenario that states no setting. Its one or two faults last for up to three stock
+    /// node timeouts, and in a cluster some begin during a migration.
+    public static Scenario drawStock(long seed) {
+        var random = new SplittableRandom(seed);
+        String world = pick(STOCK_WORLDS, random);
+        boolean isCluster = world.startsWith("masters = 3");
+        List<String> faults = new ArrayList<>();
+        int atMillis = random.nextInt(2_000, 5_000);
+        int endMillis = 0;
+        for (int left = random.nextInt(1, 3); left > 0; left--) {
+            String target = random.nextInt(4) > 0 ? "7000" : isCluster ? "7003" : "7001";
+            int millis = random.nextInt(500, 45_000);
+            if (isCluster && random.nextInt(4) == 0)
+                faults.add(
+                        "{ at = %sms, reshard = 7001, slots = 3500-3599 }"
+                                .formatted(atMillis - 50));
+            faults.add(
+                    "{ at = %sms, %s }"
+                            .formatted(
+                                    atMillis,
+                                    pick(STOCK_FAULTS, random).formatted(target, millis)));
+            endMillis = atMillis + millis;
+            atMillis = endMillis + random.nextInt(500, 15_000);
+        }
+        String text =
+                """
+                about = "A draw with stock settings."
+                world { %s }
+                workloads = [{ kind = sets, clients = 2, rate = 6, keys = 12 }]
+                lasts = %sms
+                faults = [%s]
+                """
+                        .formatted(world, endMillis + 15_000, String.join(", ", faults));
+        return ScenarioFile.read(text, "stock-%s.conf".formatted(seed), new TreeMap<>());
+    }
 
     /// @param isForPlainProcesses true for only those faults that need no simulated network or disk
     public static Scenario draw(long seed, boolean isForPlainProcesses) {
@@ -62,9 +124,13 @@ public final class DrawnScenarios {
         var random = new SplittableRandom(seed);
         Trial trial = new TrialGenerator(random).drawShort(_ -> true);
         Map<String, String> settings = new TreeMap<>(pick(PERSISTENCE, random));
-        settings.putAll(pick(LOGINS, random));
+        // A setting has room for only one line of sentinel.conf, which rules out the last login.
+        boolean hasSentinels = trial.setting().hasSentinels();
+        settings.putAll(pick(hasSentinels ? LOGINS.subList(0, LOGINS.size() - 1) : LOGINS, random));
         settings.put("world.disk.file-system", pick(FILE_SYSTEMS, random));
         Setting setting = trial.setting();
+        if (hasSentinels && settings.containsKey("masterauth"))
+            settings.put("world.sentinels.sentinel-conf", "auth-pass secret");
         int at = trial.steps().getFirst().atMillis();
         List<String> faults = new ArrayList<>();
         if (random.nextBoolean()) {

@@ -136,6 +136,9 @@ public record Answer(
                 .flatMap(kind -> verdict.doubts().stream().filter(doubt -> doubt.kind() == kind))
                 .findFirst()
                 .ifPresent(doubt -> lines.add(doubt.text()));
+        verdict.doubts().stream()
+                .filter(doubt -> doubt.kind() == Doubt.Kind.ADDITION)
+                .forEach(doubt -> lines.add(doubt.text()));
         if (!scales.isEmpty()) lines.add(RunDoubts.describeScale(String.join(" or ", scales)));
         OwnDefaults.describe(List.of(), subjectsOf(Doubt.Kind.UNLIKE_COPY)).ifPresent(lines::add);
         return lines;

@@ -73,6 +73,7 @@ public record Doubt(Kind kind, String subject, String text) {
 
         SCALED_LOAD(Level.ASSUMPTION),
         UNLIKE_COPY(Level.ASSUMPTION),
+        ADDITION(Level.ASSUMPTION),
         WORSE_LIBRARY(Level.ASSUMPTION),
         IDEAL_CLIENT(Level.ASSUMPTION),
         CLIENT_LIBRARY(Level.ASSUMPTION),

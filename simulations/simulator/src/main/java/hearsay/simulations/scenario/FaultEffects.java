@@ -42,7 +42,7 @@ public final class FaultEffects {
         this.scenario = scenario;
         if (entries.stream().anyMatch(entry -> entry.fact() == Fact.Kind.MIGRATION_REPEATED))
             gaps.add(
-                    Kind.SIMPLIFICATION.about(
+                    Kind.ADDITION.about(
                             "migrations repeated after errors",
                             "The operator ran a migration again after an error, at which redis-cli stops."));
         promotions =

@@ -70,7 +70,7 @@ public record Login(String user, String password) {
     static List<Doubt> doubts(WorldPlan plan) {
         if (!plan.directivesOf(plan.firstPort()).containsKey("user")) return List.of();
         return List.of(
-                Kind.SIMPLIFICATION.about(
+                Kind.ADDITION.about(
                         "user " + OWN.user,
                         "The simulator added the user %s, as which its clients and tools can log in."
                                 .formatted(OWN.user)));

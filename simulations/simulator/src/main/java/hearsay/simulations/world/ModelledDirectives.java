@@ -68,7 +68,7 @@ public final class ModelledDirectives {
                 && plan.platform().kubernetes().isPresent()
                 && !plan.directives().containsKey("cluster-announce-ip"))
             doubts.add(
-                    Kind.SIMPLIFICATION.about(
+                    Kind.ADDITION.about(
                             "cluster-announce-ip",
                             "The simulator added cluster-announce-ip with each pod's address, as most charts do."));
         return doubts;

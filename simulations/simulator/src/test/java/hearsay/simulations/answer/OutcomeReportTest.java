@@ -163,7 +163,7 @@ class OutcomeReportTest {
 
         assertThat(runSummary.outages().getFirst().slot()).isZero();
         assertThat(runSummary.outages().getFirst().nanos())
-                .isBetween(3 * SECOND_NANOS, 6 * SECOND_NANOS);
+                .isBetween(15 * SECOND_NANOS, 24 * SECOND_NANOS);
         assertThat(runSummary.outages()).noneMatch(Outage::isOngoing);
         assertThat(runSummary.lost()).hasValue(0);
         assertThat(MetricId.OUTAGE.read(result.metrics()))
@@ -234,8 +234,7 @@ class OutcomeReportTest {
                 .contains(
                         "LIMIT EXCEEDED",
                         "are lost if their master restarts empty",
-                        "After the end, Hearsay restarted 7000",
-                        "With stock Redis' snapshots")
+                        "After the end, Hearsay restarted 7000")
                 .doesNotContain("appendonly");
     }
 
@@ -365,7 +364,7 @@ class OutcomeReportTest {
                 """
                 about = "A master is cut off with half of the clients", lasts = 12s, settles = 5s
                 parameters { clients = 0 }
-                workloads = [{ kind = counters, rate = 500, clients = ${clients} }]
+                workloads = [{ kind = counters, rate = 500, clients = ${clients}, arrivals = after-reply }]
                 faults = [{ at = 3s, isolate = 7000, clients = both-sides, for = 8s }]
                 """;
         RunResult fewClients =

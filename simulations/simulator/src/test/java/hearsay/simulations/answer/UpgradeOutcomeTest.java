@@ -16,7 +16,7 @@ class UpgradeOutcomeTest {
     @Test
     void upgrade_from_redis_7_2_to_valkey_9_0_completes() {
         assertThat(summarize(Map.of()))
-                .containsSequence("All 6 nodes run valkey-9.0 now.")
+                .containsSequence("All 6 nodes run valkey-9.0.3 now.")
                 .contains("Nothing that was acknowledged was lost.");
     }
 
@@ -25,7 +25,7 @@ class UpgradeOutcomeTest {
         assertThat(summarize(Map.of("from", "redis-7.4")))
                 .anyMatch(line -> line.startsWith("No request fails"))
                 .contains(
-                        "The upgrade to valkey-9.0 stops after 0 of 6 nodes, and 7003 goes back to redis-7.4: 7003 logs"
+                        "The upgrade to valkey-9.0.3 stops after 0 of 6 nodes, and 7003 goes back to redis-7.4.7: 7003 logs"
                                 + " \"Can't handle RDB format version 12\".");
     }
 
@@ -33,7 +33,7 @@ class UpgradeOutcomeTest {
     void upgrade_from_redis_7_4_aborts_when_replica_cannot_sync() {
         assertThat(summarize(Map.of("from", "redis-7.4", "appendonly", "no")))
                 .containsSequence(
-                        "The upgrade to valkey-9.0 stops after 0 of 6 nodes, and 7003 goes back to redis-7.4: 7003 logs"
+                        "The upgrade to valkey-9.0.3 stops after 0 of 6 nodes, and 7003 goes back to redis-7.4.7: 7003 logs"
                                 + " \"Can't handle RDB format version 12\".");
     }
 

@@ -14,7 +14,7 @@ class PastConsoleTest {
     static final Scenario SCENARIO =
             QuickScenario.read(
                     """
-                    about = test, lasts = 9s, world.redis-conf.requirepass = secret
+                    about = test, lasts = 9s, world.redis-conf { requirepass = secret, masterauth = secret }
                     faults = [{ at = 1s, send = 7000, command = "SET b 1" }, { at = 2s, isolate = 7000 }]
                     """,
                     "test.conf",

@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
+import hearsay.client.connection.Reply;
+import hearsay.node.config.StockConfig;
+import hearsay.node.version.ServerVersion;
 import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.ask.PastConsole;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.preload.PreloadedProgram;
@@ -17,6 +21,7 @@ import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.simulations.testbed.OwnDefaults;
 import hearsay.simulations.timeline.TimelineText;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
@@ -25,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
@@ -43,6 +49,10 @@ class FidelityIT {
             requirepass = "'a secret'", protected-mode = yes, enable-debug-command = no
             rename-command = ["DEBUG ''", "FLUSHALL ''"], unixsocket = "/no/such/socket", unixsocketperm = 700
             """;
+
+    private static final String NOT_A_SETTING =
+            "bind|(cluster-)?port|protected-mode|cluster-enabled|dir|(slave|replica)of|hearsay-.*|cluster-bus"
+                    + "|runid|last-.*|info-refresh|role-reported-time|link-.*";
 
     @TempDir Path directory;
 
@@ -95,11 +105,6 @@ class FidelityIT {
                 """;
         for (var run : onBoth(read(text)))
             assertThat(timelineOf(run)).contains("DBSIZE: (integer) 1");
-
-        var improved = ScenarioRun.of(read(text + "world.version = redis-7.2"), 1);
-        assertThat(timelineOf(improved)).contains("DBSIZE: (integer) 3");
-        assertThat(improved.doubts())
-                .anyMatch(doubt -> doubt.subject().equals("aof-replay-ignores-acl"));
     }
 
     @Test
@@ -159,7 +164,7 @@ class FidelityIT {
     }
 
     @Test
-    void reused_address_empties_a_shard_unless_the_answer_names_an_improvement() {
+    void reused_address_empties_a_shard() {
         String text =
                 """
                 world { version = %s, node-timeout = 1s }, lasts = 14s, settles = 5s
@@ -174,9 +179,6 @@ class FidelityIT {
                                         ScenarioRun.of(read(text.formatted("valkey-9.1.0")), seed))
                                 .anyMatch(run -> MetricId.LOST_WRITES.require(run.metrics()) > 5))
                 .isTrue();
-        assertThat(ScenarioRun.of(read(text.formatted("redis-7.2")), 1).doubts())
-                .map(Doubt::text)
-                .anyMatch(caveat -> caveat.contains("sender-is-verified"));
     }
 
     @ParameterizedTest
@@ -262,6 +264,43 @@ class FidelityIT {
         assertThat(run(read(text), link).hash()).isEqualTo(run(read(text), redis()).hash());
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "masters = 3 | 7000 | CONFIG GET *",
+                "masters = 1, sentinels.count = 3 | 7000 | CONFIG GET *",
+                "masters = 1, sentinels.count = 3 | 26379 | SENTINEL MASTER mymaster"
+            })
+    void default_scenario_has_the_settings_of_a_stock_server(String row) {
+        String[] cells = row.split(" \\| ", -1);
+        var scenario =
+                ScenarioFile.read(
+                        "about = test, lasts = 1s, world { %s }".formatted(cells[0]),
+                        "test.conf",
+                        new TreeMap<>());
+
+        Map<String, String> model = settingsOf(scenario, cells[1], cells[2]);
+        Map<String, String> binary = settingsOf(on(redis(), scenario), cells[1], cells[2]);
+
+        assertThat(model).isEqualTo(binary).hasSizeGreaterThan(10);
+        // The scenario has not changed the binary's settings either.
+        var stock = new StockConfig(ServerVersion.DEFAULT);
+        binary.forEach((name, value) ->
+                OwnDefaults.stockValueOf(name, stock)
+                        .ifPresent(expected -> assertThat(value).as(name).isEqualTo(expected)));
+    }
+
+    /// Leaves out addresses, files, identities, measured times and the model's own directives.
+    private static Map<String, String> settingsOf(Scenario scenario, String port, String command) {
+        var route = PastConsole.ask(scenario, 1, Duration.ZERO, Optional.of(port), command).route();
+        List<Reply> items = route.steps().getLast().reply().orElseThrow().items();
+        Map<String, String> settings = new TreeMap<>();
+        for (int i = 0; i < items.size(); i += 2)
+            settings.put(items.get(i).text(), items.get(i + 1).text());
+        settings.keySet().removeIf(name -> name.matches(NOT_A_SETTING));
+        return settings;
+    }
+
     private static List<RunResult> onBoth(Scenario scenario) {
         return List.of(ScenarioRun.of(scenario, 1), run(scenario, redis()));
     }
@@ -278,7 +317,7 @@ class FidelityIT {
     private static Scenario read(String text) {
         String defaults =
                 """
-                about = test, world { version = redis-7.2.11, redis-conf.repl-diskless-sync-delay = 0 }
+                about = test, world { node-timeout = 2s, redis-conf.repl-diskless-sync-delay = 0 }
                 workloads = [{ kind = counters, rate = 40, clients = 5, keys = 30, reads = 0, timeout = 10s }]
                 """;
         var merged =

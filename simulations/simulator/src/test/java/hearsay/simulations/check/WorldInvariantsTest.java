@@ -46,7 +46,11 @@ class WorldInvariantsTest {
 
     @Test
     void invariants_hold_without_faults() {
-        assertAllHold(run(WorldPlan.DEFAULT, 1, world -> world.runFor(20 * SECOND)));
+        assertAllHold(
+                run(
+                        WorldPlan.of(3, 1, Duration.ofSeconds(2)),
+                        1,
+                        world -> world.runFor(20 * SECOND)));
     }
 
     @Test
@@ -54,7 +58,7 @@ class WorldInvariantsTest {
         for (int seed = 0; seed < 5; seed++) {
             assertAllHold(
                     run(
-                            WorldPlan.DEFAULT,
+                            WorldPlan.of(3, 1, Duration.ofSeconds(2)),
                             seed,
                             world -> {
                                 world.host(7000).crash();
@@ -69,7 +73,7 @@ class WorldInvariantsTest {
         for (int seed = 0; seed < 5; seed++) {
             assertAllHold(
                     run(
-                            WorldPlan.DEFAULT,
+                            WorldPlan.of(3, 1, Duration.ofSeconds(2)),
                             seed,
                             world -> {
                                 var cut = world.network().isolate(List.of(world.host(7001).ip()));
@@ -83,7 +87,7 @@ class WorldInvariantsTest {
     @CsvSource({"1, Unknown", "30, Violated"})
     void members_that_have_agreed_are_judged_only_when_their_time_is_up(
             int seconds, String verdict) {
-        try (var world = new World(WorldPlan.DEFAULT, 1)) {
+        try (var world = new World(WorldPlan.of(3, 1, Duration.ofSeconds(2)), 1)) {
             var monitor = InvariantMonitor.of(world, List.of("members-agree"), SETTLE_NANOS);
             monitor.onHealed();
             world.runFor(10 * SECOND);

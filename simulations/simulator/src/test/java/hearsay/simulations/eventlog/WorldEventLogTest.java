@@ -9,6 +9,7 @@ import hearsay.simulations.world.World;
 import hearsay.simulations.world.WorldPlan;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +70,7 @@ class WorldEventLogTest {
     }
 
     private TrafficRecorder runFailover(long seed) throws Exception {
-        try (var world = new World(WorldPlan.DEFAULT, seed)) {
+        try (var world = new World(WorldPlan.of(3, 1, Duration.ofSeconds(2)), seed)) {
             var recorder = new TrafficRecorder(world, 0, _ -> {});
             world.network().setTap(recorder);
             world.runFor(12 * SECOND);

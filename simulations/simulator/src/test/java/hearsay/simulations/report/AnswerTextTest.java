@@ -36,7 +36,7 @@ class AnswerTextTest {
                 .containsPattern("^PASSED WITH HARM: All limits are met, but " + loss);
         assertThat(run("limits = [\"worst outage < 100ms\"]").toString())
                 .containsPattern(
-                        "^LIMIT EXCEEDED: worst outage < 100ms .* 1.1 s. Serious harm: " + loss);
+                        "^LIMIT EXCEEDED: worst outage < 100ms .* 1.0 s. Serious harm: " + loss);
     }
 
     @Test
@@ -62,7 +62,7 @@ class AnswerTextTest {
     @Test
     void one_run_says_nothing_about_other_seeds() {
         assertThat(run(LOOSE_LIMIT).toString())
-                .contains("worst outage < 10s  met  maximum: 1.1 s\n");
+                .contains("worst outage < 10s  met  maximum: 1.0 s\n");
     }
 
     @Test

@@ -14,8 +14,8 @@ class DistributionPlotTest {
     }
 
     @Test
-    void keeps_a_released_name_that_was_unique() {
+    void name_has_the_whole_metric_in_lower_case() {
         assertThat(DistributionPlot.fileNameOf(MetricId.CONFIRMED_WRITES))
-                .isEqualTo("writes-confirmed-by-.png");
+                .isEqualTo("writes-confirmed-by-wait.png");
     }
 }

@@ -46,7 +46,7 @@ class RecoveryAnswerTest {
                     retry.attempts = 4, until = 10s | VIOLATED  | stays down  | The service stays down
                     retry.attempts = 1, until = 7s  | UNDECIDED | cannot tell | let the load run longer
                     arrivals = after-reply          | UNDECIDED | not tested  | hides a collapse
-                    retry.attempts = 4, queue = 2   | PASSED    | recovers    | The clients dropped operations
+                    retry.attempts = 4, queue = 2   | PASSED    | recovers    | were dropped by the client
                     """)
     void text_verdict_json_and_page_agree(
             String workload, Outcome outcome, String state, String sentence) {

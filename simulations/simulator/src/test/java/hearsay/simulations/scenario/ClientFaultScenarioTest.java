@@ -28,7 +28,7 @@ class ClientFaultScenarioTest {
         return """
         world { masters = 1, replicas = 0 }
         lasts = 2s, settles = 1s
-        workloads = [{ kind = counters, clients = 2, rate = 20, keys = 2, reads = 0, connection { %s } }]
+        workloads = [{ kind = counters, clients = 2, rate = 20, keys = 2, reads = 0, arrivals = after-reply, connection { %s } }]
         faults = [%s]
         %s
         """

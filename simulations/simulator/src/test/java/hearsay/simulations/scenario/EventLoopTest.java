@@ -117,8 +117,8 @@ class EventLoopTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"100000, 40000", "100, 100000"})
-    void a_connection_costs_four_fast_requests_by_default(int capacity, long nanos) {
+    @CsvSource({"100000, 40000", "100, 40000000"})
+    void a_connection_costs_four_requests_by_default(int capacity, long nanos) {
         start("capacity = " + capacity);
         connect();
         run(100);

@@ -40,7 +40,7 @@ class InvalidScenarioExceptionTest {
                 "about = \"x\"\nworld { version = valkey-9 }\n",
                 "bad.conf: 2: version: unknown version 'valkey-9'; expected 'valkey-9.0', or one of"
                         + " redis-7.2, redis-7.4, redis-8.4, valkey-8.0, valkey-8.1, valkey-9.0,"
-                        + " valkey-9.1, redis-7.2.6, redis-7.2.11, redis-7.4.7, valkey-8.0.1, valkey-8.0.9,"
+                        + " valkey-9.1, redis-7.2.6, redis-7.2.11, redis-7.4.7, redis-8.4.0, valkey-8.0.1, valkey-8.0.9,"
                         + " valkey-8.1.7, valkey-9.0.3, valkey-9.1.0");
     }
 
@@ -235,7 +235,7 @@ class InvalidScenarioExceptionTest {
                 "{ at = 1s, rolling-restart = all, version = valkey-9 }",
                 "version: unknown version 'valkey-9'; expected 'valkey-9.0', or one of redis-7.2, redis-7.4,"
                         + " redis-8.4, valkey-8.0, valkey-8.1, valkey-9.0,"
-                        + " valkey-9.1, redis-7.2.6, redis-7.2.11, redis-7.4.7, valkey-8.0.1, valkey-8.0.9,"
+                        + " valkey-9.1, redis-7.2.6, redis-7.2.11, redis-7.4.7, redis-8.4.0, valkey-8.0.1, valkey-8.0.9,"
                         + " valkey-8.1.7, valkey-9.0.3, valkey-9.1.0");
         assertFaultRejected("{ at = 1s, clock-jump = all }", "'by' is missing");
         assertFaultRejected(

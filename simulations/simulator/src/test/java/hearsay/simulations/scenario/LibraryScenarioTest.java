@@ -32,7 +32,7 @@ class LibraryScenarioTest {
     /// Ends 25 s after the fault, when the libraries were judged on a plain server.
     private static final String STORM =
             """
-            lasts = 31s, settles = 1s, world.capacity = 50
+            lasts = 31s, settles = 1s, world.capacity { commands = 50, connection = 100us }
             workloads = [{ kind = counters, reads = 1, clients = 1, rate = 15, timeout = 500ms, retry.attempts = 6, connection.%s }]
             faults = [{ at = 2s, %s = 7000, for = 4s }]
             """;
@@ -71,7 +71,7 @@ class LibraryScenarioTest {
 
     /// Jedis throws CLUSTERDOWN at once, where redis-py sleeps and tries again.
     @ParameterizedTest
-    @CsvSource({"jedis, false", "redis-py-8, true", "'redis-py-8, attempts = 1', false"})
+    @CsvSource({"jedis, false", "redis-py, true", "'redis-py, attempts = 1', false"})
     void libraries_retry_by_their_own_rules(String library, boolean survives) {
         String load = writer("connection { library = %s }".formatted(library));
         var result =
@@ -104,7 +104,7 @@ class LibraryScenarioTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"redis-py, 100, 100", "redis-py-8, 74, 84"})
+    @CsvSource({"redis-py-7, 100, 100", "redis-py, 74, 84"})
     void full_pool_of_redis_py_8_refuses_at_once(String library, double low, double high) {
         String load =
                 "lasts = 10s, workloads = [{ kind = counters, reads = 0, clients = 1, rate = 100, timeout = 5s, retry.attempts = 1, connection.library = %s }]\n";
@@ -239,6 +239,6 @@ class LibraryScenarioTest {
         var result = run(SINGLE + writer("connection.mode = pooled"));
 
         assertThat(Answer.of(result).premises())
-                .contains("The clients behave like redis-py 7.4 (connection.library).");
+                .contains("The clients behave like redis-py 8.2 (connection.library).");
     }
 }

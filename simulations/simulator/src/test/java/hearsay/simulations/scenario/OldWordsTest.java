@@ -38,7 +38,9 @@ class OldWordsTest {
     @Test
     void conversation_of_format_2_keeps_its_commands() {
         assertThat(ScenarioFormatter.of(read("format = 2\n" + CONVERSATION.formatted("say"))))
-                .isEqualTo(ScenarioFormatter.of(read(CONVERSATION.formatted("commands"))));
+                .isEqualTo(
+                        ScenarioFormatter.of(
+                                read("format = 3\n" + CONVERSATION.formatted("commands"))));
     }
 
     @Test
@@ -78,7 +80,7 @@ class OldWordsTest {
     }
 
     private static Scenario read(String text) {
-        return QuickScenario.read("about = words\n" + text, "C99.conf", new TreeMap<>());
+        return ScenarioFile.read("about = words\n" + text, "C99.conf", new TreeMap<>());
     }
 
     private static Scenario readClaim(String text) {

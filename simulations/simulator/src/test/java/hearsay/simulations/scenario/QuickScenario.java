@@ -1,19 +1,33 @@
 package hearsay.simulations.scenario;
 
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
 
-/// Reads the scenarios of tests whose times are written for a node timeout of 2 s.
+/// Reads the scenarios of tests that are written for a node timeout of 2 s, and for nodes without
+/// snapshots.
 public final class QuickScenario {
-    private static final Pattern HAS_TIMEOUT =
-            Pattern.compile("node-timeout|\\blike\\b|\\binclude\\b|^format =", Pattern.MULTILINE);
+    private static final Pattern HAS_OTHER_SOURCE =
+            Pattern.compile("\\blike\\b|\\binclude\\b|^format =", Pattern.MULTILINE);
+
+    private static final Map<String, String> LINES_BY_SETTING =
+            Map.of(
+                    "node-timeout", "world.node-timeout = 2s",
+                    "save", "world.redis-conf.save = \"\"",
+                    "rdb-del-sync-files", "world.redis-conf.rdb-del-sync-files = yes");
 
     private QuickScenario() {}
 
-    /// Adds that timeout as the last line, unless the scenario states or copies its own.
+    /// Adds those settings as the last lines, unless the scenario states or copies its own.
     public static Scenario read(String text, String file, SortedMap<String, String> settings) {
-        boolean hasTimeout = HAS_TIMEOUT.matcher(text + settings.keySet()).find();
-        return ScenarioFile.read(
-                hasTimeout ? text : text + "\nworld.node-timeout = 2s\n", file, settings);
+        String stated = text + settings.keySet();
+        var completed = new StringBuilder(text);
+        if (!HAS_OTHER_SOURCE.matcher(stated).find())
+            LINES_BY_SETTING.forEach((name, line) -> {
+                if (!stated.matches("(?s).*(?<![\w-])" + name + "(\"? *[=:]|[,\]]).*"))
+                    completed.append('
+').append(line);
+            });
+        return ScenarioFile.read(completed.toString(), file, settings);
     }
 }

@@ -49,7 +49,7 @@ class ReplacementTest {
                   { send = 7003, command = "INFO server", reply = "*valkey_version:8.0.1*" }
                   { restart = 7003, version = valkey-9.1.0 }
                   { send = 7003, command = "INFO server", reply = "*valkey_version:9.1.0*", within = 1s }
-                  { send = 7000, command = "INFO server", reply = "*redis_version:7.2.6*" }
+                  { send = 7000, command = "INFO server", reply = "*redis_version:7.2.11*" }
                 ]
                 """);
     }

@@ -195,7 +195,7 @@ class RetryScenarioTest {
             textBlock =
                     """
                     retry.attempts = 0 | includes the first
-                    connection.library = jedis | library needs retry
+                    connection.refresh = 5s | refresh needs a library
                     retry {}, connection { library = jedis, mode = shared } | mode = pooled for Jedis
                     retry {}, connection.pool-size = 4 | needs a pool
                     retry {}, connection { library = jedis, pool-size = 0 } | at least 1

@@ -51,7 +51,7 @@ class RunAsWrittenTest {
                         """);
 
         assertThat(ScenarioFixture.screenOf(AnswerText.of(result, false), result))
-                .containsIgnoringWhitespaces("migrations repeated after errors");
+                .containsIgnoringWhitespaces("ran a migration again after an error");
     }
 
     private static OperationState.Status statusOfReshard(String restoreTime) {

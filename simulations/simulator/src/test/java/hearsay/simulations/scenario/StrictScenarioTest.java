@@ -44,12 +44,7 @@ class StrictScenarioTest {
     @Test
     void strict_mode_does_not_grow() {
         assertThat(Stream.of(Kind.values()).filter(StrictLevel.STRICT::rejects).map(Kind::keyword))
-                .containsExactly(
-                        "weak-limit",
-                        "guessed-timeout",
-                        "early-end",
-                        "later-failover",
-                        "few-seeds");
+                .containsExactly("weak-limit", "early-end", "later-failover", "few-seeds");
     }
 
     @Test

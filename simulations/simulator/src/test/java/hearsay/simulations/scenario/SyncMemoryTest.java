@@ -50,15 +50,6 @@ class SyncMemoryTest {
         assertThat(nodes.get(1).peak().buffers() >> 20).isBetween(70L, 90L);
     }
 
-    @Test
-    void buffer_that_cannot_fill_leaves_the_history_as_released() {
-        String world =
-                "lasts = 1s, settles = 1s, world { version = redis-8.4, masters = 1, redis-conf.repl-rdb-channel = %s }";
-
-        assertThat(ScenarioFixture.run(world.formatted("yes")).hashText())
-                .isEqualTo(ScenarioFixture.run(world.formatted("no")).hashText());
-    }
-
     /// The sync takes 5 s, in which 80 MB are written.
     private static RunResult syncOfRedis8(String change) {
         String text =

@@ -35,7 +35,7 @@ class NemesisTest {
     private static final Duration FIVE_SECONDS = Duration.ofSeconds(5);
 
     private final List<World> worlds = new ArrayList<>();
-    private World world = new World(WorldPlan.DEFAULT, 1);
+    private World world = new World(WorldPlan.of(3, 1, Duration.ofSeconds(2)), 1);
     private long startNanos;
     private FaultScheduler nemesis = begin(world);
 
@@ -150,7 +150,7 @@ class NemesisTest {
 
     private void useThreeMachines() {
         var machines = new Layout(3, List.of("a", "b", "c"), Optional.empty());
-        world = new World(WorldPlan.DEFAULT.withLayout(machines), 1);
+        world = new World(WorldPlan.of(3, 1, Duration.ofSeconds(2)).withLayout(machines), 1);
         nemesis = begin(world);
     }
 
@@ -199,7 +199,7 @@ class NemesisTest {
     }
 
     private List<Double> randomTimes(long seed) {
-        world = new World(WorldPlan.DEFAULT, 7);
+        world = new World(WorldPlan.of(3, 1, Duration.ofSeconds(2)), 7);
         nemesis = begin(world, new SplittableRandom(seed));
         nemesis.begin(
                 List.of(
@@ -229,7 +229,7 @@ class NemesisTest {
     }
 
     private String firstAction(List<ScheduledFault> faults) {
-        world = new World(WorldPlan.DEFAULT, 7);
+        world = new World(WorldPlan.of(3, 1, Duration.ofSeconds(2)), 7);
         nemesis = begin(world);
         nemesis.begin(faults);
         advance(55);

@@ -32,7 +32,7 @@ class NetworkFaultsTest {
 
     private static final long SECOND = 1_000_000_000L;
 
-    private final World world = new World(WorldPlan.DEFAULT, 1);
+    private final World world = new World(WorldPlan.of(3, 1, Duration.ofSeconds(2)), 1);
     private final long startNanos = world.nanos();
     private final FaultScheduler nemesis =
             new FaultScheduler(new SimulatedTestbed(world), new SplittableRandom(1));

@@ -23,7 +23,7 @@ public final class WorkloadBenchmark {
         int seconds = Integer.parseInt(arguments[2]);
         for (int round = 0; round < 6; round++) {
             long setupStartNanos = cpuNanos();
-            try (var world = new World(WorldPlan.DEFAULT, round)) {
+            try (var world = new World(WorldPlan.of(3, 1, Duration.ofSeconds(2)), round)) {
                 world.runFor(8 * SECOND);
                 System.out.printf("began in %.3f s; ", (cpuNanos() - setupStartNanos) / 1e9);
                 var history = new History();

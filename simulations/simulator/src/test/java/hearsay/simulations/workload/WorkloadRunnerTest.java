@@ -234,7 +234,7 @@ class WorkloadRunnerTest {
     }
 
     private void run(Workload workload, Consumer<World> injectFaults) {
-        try (var world = new World(WorldPlan.DEFAULT, 1)) {
+        try (var world = new World(WorldPlan.of(3, 1, Duration.ofSeconds(2)), 1)) {
             world.runFor(8 * SECOND);
             var runner =
                     new WorkloadRunner(

@@ -47,8 +47,12 @@ class HeartbeatModeIT {
         var timeout = Duration.ofSeconds(2);
         assertThat(WorldPlan.of(39, 1, timeout).heartbeatMode()).isEqualTo(HeartbeatMode.EXACT);
         assertThat(WorldPlan.of(40, 1, timeout).heartbeatMode()).isEqualTo(HeartbeatMode.FAST);
-        try (var exact = new World(WorldPlan.DEFAULT, 1);
-                var fast = new World(WorldPlan.DEFAULT.withHeartbeats(HeartbeatMode.FAST), 1)) {
+        try (var exact = new World(WorldPlan.of(3, 1, Duration.ofSeconds(2)), 1);
+                var fast =
+                        new World(
+                                WorldPlan.of(3, 1, Duration.ofSeconds(2))
+                                        .withHeartbeats(HeartbeatMode.FAST),
+                                1)) {
             assertThat(exact.doubts()).map(Doubt::text).doesNotContain(HeartbeatMode.FAST_NOTICE);
             assertThat(fast.doubts()).map(Doubt::text).contains(HeartbeatMode.FAST_NOTICE);
         }

@@ -131,6 +131,7 @@ record DoubtExample(String text, int seeds, Optional<String> server, boolean isS
             case MISSING_INCLUDE -> of(PAIR + "include file(\"absent.conf\")");
             case EARLIER_RELEASE -> of(PAIR + "world.notes = [\"The copy ignores open slots.\"]");
             case REAL_SERVERS -> onRealServer(PAIR);
+            case ADDITION -> of(PAIR + "world.redis-conf.user = [\"app on nopass\"]");
             case IDEAL_CLIENT -> of(PAIR + CLIENT);
             case CLIENT_LIBRARY ->
                     of(PAIR + "workloads = [{ kind = sets, clients = 1, rate = 20, retry {} }]");

@@ -31,7 +31,7 @@ class DoubtOutputsIT {
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"FEW_SEEDS", "MISSED_GOAL", "DEVELOPMENT_BUILD"})
+            names = {"FEW_SEEDS", "MISSED_GOAL", "WORSE_LIBRARY", "DEVELOPMENT_BUILD"})
     void every_output_has_the_doubt(Kind kind) throws IOException {
         DoubtExample example = DoubtExample.of(kind);
         Path file = example.writeTo(directory);

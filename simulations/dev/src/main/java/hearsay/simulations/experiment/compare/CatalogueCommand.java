@@ -95,6 +95,9 @@ final class CatalogueCommand implements Callable<Integer> {
                     "Compares N short scenarios from the search's generator, which --seed chooses.")
     private int drawCount;
 
+    @Option(names = "--stock", description = "With --draw, the scenarios state no setting.")
+    private boolean isStock;
+
     @Option(
             names = "--out",
             paramLabel = "DIR",
@@ -139,7 +142,9 @@ final class CatalogueCommand implements Callable<Integer> {
     }
 
     private List<Scenario> scenarios() {
-        if (!spec.commandLine().getParseResult().hasMatchedOption("--draw"))
+        boolean isDrawn = spec.commandLine().getParseResult().hasMatchedOption("--draw");
+        if (isStock && !isDrawn) throw options.usageError("--stock requires --draw.");
+        if (!isDrawn)
             return (names.isEmpty() ? ScenarioCatalogue.names() : names)
                     .stream().map(name -> ScenarioCatalogue.find(name, new TreeMap<>())).toList();
         if (drawCount < 1 || drawCount > MAX_DRAWS)
@@ -148,11 +153,15 @@ final class CatalogueCommand implements Callable<Integer> {
         if (!names.isEmpty())
             throw options.usageError("--draw makes its own scenarios. Remove it, or the names.");
         return LongStream.range(0, drawCount)
-                .mapToObj(index ->
-                        isAgainstPlainProcesses()
-                                ? DrawnScenarios.draw(options.seed() + index, true)
-                                : DrawnScenarios.drawWide(options.seed() + index))
+                .mapToObj(index -> draw(options.seed() + index))
                 .toList();
+    }
+
+    private Scenario draw(long seed) {
+        if (isStock) return DrawnScenarios.drawStock(seed);
+        return isAgainstPlainProcesses()
+                ? DrawnScenarios.draw(seed, true)
+                : DrawnScenarios.drawWide(seed);
     }
 
     private void report(Scenario scenario, List<ServerProgram> programs, PrintWriter out)

@@ -320,8 +320,8 @@ class InfoDataReaderTest {
         String world = "data { size = ${data}, writes = 2048000 }";
 
         assertThat(dataOf(load(INFO, world, Map.of())).writeRate()).isEqualTo(10_000);
-        assertThat(dataOf(load(INFO, world, Map.of("like", "info.txt")))).isEqualTo(read(INFO));
-        assertThat(dataOf(load(INFO, world, Map.of("like", "info.txt", "data", "3g"))).keys())
+        assertThat(dataOf(load(INFO, world, Map.of("like", infoFile())))).isEqualTo(read(INFO));
+        assertThat(dataOf(load(INFO, world, Map.of("like", infoFile(), "data", "3g"))).keys())
                 .isEqualTo(12_000_000);
     }
 
@@ -365,7 +365,7 @@ class InfoDataReaderTest {
                                 load(
                                         NODES + INFO,
                                         "memory = none, data = ${data}",
-                                        Map.of("like", "info.txt"))))
+                                        Map.of("like", infoFile()))))
                 .isEqualTo(read(INFO));
     }
 
@@ -428,6 +428,10 @@ class InfoDataReaderTest {
                         .formatted(world),
                 directory.resolve("test.conf").toString(),
                 new TreeMap<>(settings));
+    }
+
+    private String infoFile() {
+        return directory.resolve("info.txt").toString();
     }
 
     private static DataPlan dataOf(Scenario scenario) {

@@ -71,7 +71,7 @@ class LikeClusterReaderTest {
         assertThat(loadScenario("like = nodes.txt").world().directives())
                 .containsEntry("hearsay-version", "valkey-9.0.3");
         assertThat(loadScenario("like = nodes.txt, version = redis-7.4").world().directives())
-                .containsEntry("hearsay-version", "redis-7.4");
+                .containsEntry("hearsay-version", "redis-7.4.7");
     }
 
     @Test

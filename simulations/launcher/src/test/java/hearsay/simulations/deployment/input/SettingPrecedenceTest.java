@@ -42,7 +42,7 @@ class SettingPrecedenceTest {
                         Map.of());
 
         assertThat(study.parameters())
-                .containsEntry("from", "redis-8.4")
+                .containsEntry("from", "redis-8.4.0")
                 .containsEntry("timeout", "7s");
         assertThat(study.world().directives()).containsEntry("save", "900 1");
         assertThat(study.world().originOf("save")).isEqualTo(Origin.COPY);
@@ -178,20 +178,18 @@ class SettingPrecedenceTest {
     }
 
     @Test
-    void a_path_on_the_command_line_may_be_relative_to_the_shell_or_to_the_scenario()
-            throws IOException {
+    void a_path_on_the_command_line_is_relative_to_the_shell() throws IOException {
         Path folder = Files.createDirectories(directory.resolve("a/".repeat(20)));
         Path input = Files.writeString(folder.resolve("nodes.txt"), NODES);
         String fromShell = Path.of("").toAbsolutePath().relativize(input).toString();
 
-        for (String path : List.of(fromShell, "nodes.txt")) {
-            var scenario =
-                    ScenarioFile.read(
-                            "about = x",
-                            folder.resolve("s.conf").toString(),
-                            new TreeMap<>(Map.of("like", path)));
-            assertThat(scenario.world().nodeCount()).isEqualTo(2);
-        }
+        var scenario =
+                ScenarioFile.read(
+                        "about = x",
+                        folder.resolve("s.conf").toString(),
+                        new TreeMap<>(Map.of("like", fromShell)));
+
+        assertThat(scenario.world().nodeCount()).isEqualTo(2);
     }
 
     @Test
