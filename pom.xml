@@ -79,8 +79,7 @@
     <awaitility.version>4.4.1</awaitility.version>
     <archunit.version>1.5.1</archunit.version>
     <everit.version>1.14.8</everit.version>
-    <!-- The simulator imitates Jedis 6.2 and Lettuce 6.8, and tests compare it with these versions. The kit's matrix
-         and `check clients` use the newer ones. -->
+    <!-- These releases work with Spring Boot 3.5. The module dev, the kit's matrix and `check clients` use newer ones. -->
     <lettuce.version>6.8.1.RELEASE</lettuce.version>
     <jedis.version>6.2.0</jedis.version>
     <!-- The tables in docs/results are measured with this version, and tests compare with them. -->

@@ -125,7 +125,7 @@ class SavedScenariosIT {
         Path saved = directory.resolve("saved.conf");
         CliResult.run("sim", OLDER.resolve("any-replica.conf").toString(), "--save=" + saved)
                 .assertSuccess();
-        assertThat(saved).content().startsWith("format = 3\n").contains("node = \"any replica\"");
+        assertThat(saved).content().startsWith("format = 4\n").contains("node = \"any replica\"");
 
         var later =
                 CliResult.run("sim", write("later.conf", "format = 99\nnew-key = 1").toString());

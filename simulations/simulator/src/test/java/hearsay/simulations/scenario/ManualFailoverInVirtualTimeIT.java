@@ -110,7 +110,7 @@ class ManualFailoverInVirtualTimeIT {
             assertThat(metric(sharedElections, "outage"))
                     .as("seed %d", seed)
                     .isBetween(4_000.0, 5_000.0);
-            settings.put("separate-elections", "yes");
+            settings.put("rules", "separate-elections");
             var separateElections =
                     runWithoutViolations(
                             ScenarioCatalogue.scenario("repeated-failover", settings), seed);

@@ -24,9 +24,8 @@ public final class QuickScenario {
         var completed = new StringBuilder(text);
         if (!HAS_OTHER_SOURCE.matcher(stated).find())
             LINES_BY_SETTING.forEach((name, line) -> {
-                if (!stated.matches("(?s).*(?<![\w-])" + name + "(\"? *[=:]|[,\]]).*"))
-                    completed.append('
-').append(line);
+                if (!stated.matches("(?s).*(?<![\\w-])" + name + "(\"? *[=:]|[,\\]]).*"))
+                    completed.append('\n').append(line);
             });
         return ScenarioFile.read(completed.toString(), file, settings);
     }

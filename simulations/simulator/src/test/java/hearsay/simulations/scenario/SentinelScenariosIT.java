@@ -25,13 +25,17 @@ class SentinelScenariosIT {
     @DisplayName("replace the second of two masters a second later, unless elections are separate")
     void second_simultaneous_failover_lags_by_one_second() {
         for (int seed = 1; seed <= SEED_COUNT; seed++) {
-            assertEquals(1_000, secondFailoverLagMillis("no", seed), 150, "seed " + seed);
-            assertEquals(0, secondFailoverLagMillis("yes", seed), 150, "seed " + seed);
+            assertEquals(1_000, secondFailoverLagMillis(Map.of(), seed), 150, "seed " + seed);
+            assertEquals(
+                    0,
+                    secondFailoverLagMillis(Map.of("rules", "separate-elections"), seed),
+                    150,
+                    "seed " + seed);
         }
     }
 
-    private static double secondFailoverLagMillis(String separateElections, int seed) {
-        var settings = new TreeMap<>(Map.of("separate-elections", separateElections));
+    private static double secondFailoverLagMillis(Map<String, String> parameters, int seed) {
+        var settings = new TreeMap<>(parameters);
         var result =
                 ScenarioRun.of(ScenarioCatalogue.scenario("sentinel-two-masters", settings), seed);
         return metric(result, "longest failover") - metric(result, "failover");

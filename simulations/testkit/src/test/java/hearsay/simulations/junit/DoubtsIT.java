@@ -26,20 +26,10 @@ final class DoubtsIT {
     }
 
     @Test
-    void a_promotion_that_only_our_validity_factor_allows_gets_a_caveat() {
+    void validity_factor_gives_the_stock_time_span() {
         try (var cluster = Cluster.start(new ClusterOptions(3, 1, 500, List.of()))) {
-            var replica = cluster.replica(0);
-            cluster.kill(replica);
-            var master = cluster.master(0);
-            cluster.kill(master);
-            cluster.restart(replica);
-            assertThat(cluster.caveats()).noneMatch(text -> text.contains("decisive-default"));
-
-            cluster.awaitFailover(0);
-
-            assertThat(cluster.caveats()).anyMatch(text -> text.contains("decisive-default"));
             assertThat(cluster.describeDefaults())
-                    .contains("cluster-replica-validity-factor 0")
+                    .contains("cluster-replica-validity-factor 300")
                     .doesNotContain("node-timeout");
         }
     }

@@ -31,7 +31,7 @@ class LibraryAccuracyIT {
     void availability_agrees_within_three_points(@TempDir Path temporary) throws Exception {
         var random = new SplittableRandom(Long.getLong("hearsay.overloads.seed", 1));
         List<String> libraries = new ArrayList<>(OverloadSetting.LIBRARIES);
-        if (!PlainOverload.REDIS_PY_8.isEmpty()) libraries.add("redis-py-8");
+        if (!PlainOverload.REDIS_PY_8.isEmpty()) libraries.add("redis-py");
         var settings =
                 IntStream.range(0, COUNT)
                         .mapToObj(i -> OverloadSetting.drawLight(random, i, libraries))
@@ -59,7 +59,7 @@ class LibraryAccuracyIT {
         System.out.printf(
                 "%s of %s agree, and %s are 100 %% only in the model.%n",
                 agreements, COUNT, falselyPerfect);
-        assertThat(agreements).isGreaterThanOrEqualTo(18);
+        assertThat(agreements).isGreaterThanOrEqualTo(19);
         assertThat(falselyPerfect).isZero();
     }
 

@@ -47,7 +47,7 @@ record OverloadSetting(
     static final int CAPACITY = 50;
     static final int FAULT_AT_SECOND = 3;
 
-    static final List<String> LIBRARIES = List.of("lettuce", "ioredis", "jedis", "redis-py");
+    static final List<String> LIBRARIES = List.of("lettuce", "ioredis", "jedis", "redis-py-7");
     private static final List<String> VERSIONS = List.of("redis-7.2", "valkey-9.1");
 
     /// Takes libraries, topologies and faults in turn. Draws each other value on its own, so
@@ -112,7 +112,7 @@ record OverloadSetting(
     /// Returns the attempts with those of the library itself.
     int totalAttempts() {
         if (topology != Topology.CLUSTER) return attempts;
-        return attempts * Map.of("jedis", 5, "redis-py", 4).getOrDefault(library, 1);
+        return attempts * Map.of("jedis", 5, "redis-py-7", 4).getOrDefault(library, 1);
     }
 
     List<String> applicationArguments() {

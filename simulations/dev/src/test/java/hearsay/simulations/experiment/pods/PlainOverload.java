@@ -133,9 +133,9 @@ final class PlainOverload {
         var command =
                 new ArrayList<>(
                         switch (setting.library()) {
-                            case "redis-py" ->
+                            case "redis-py-7" ->
                                     deployment.inside(python, SOURCES + "/application.py");
-                            case "redis-py-8" ->
+                            case "redis-py" ->
                                     deployment.inside(
                                             "env",
                                             "PYTHONPATH=" + REDIS_PY_8,

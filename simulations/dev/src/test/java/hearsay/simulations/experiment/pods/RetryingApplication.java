@@ -20,9 +20,7 @@ import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
-import redis.clients.jedis.JedisCluster;
-import redis.clients.jedis.JedisPooled;
-import redis.clients.jedis.JedisSentineled;
+import redis.clients.jedis.RedisSentinelClient;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -85,20 +83,21 @@ record RetryingApplication(
         // With its default of no limit, the pool takes a whole core while it waits.
         var pool = new GenericObjectPoolConfig<Connection>();
         pool.setMaxWait(Duration.ofHours(1));
-        return switch (topology) {
-            case STANDALONE ->
-                    new JedisPooled(new HostAndPort(IsolatedDeployment.VICTIM, 7000), config, pool);
-            case SENTINELS ->
-                    new JedisSentineled(
-                            PlainDeployment.GROUP,
-                            config,
-                            pool,
-                            Set.of(local(7002), local(7003), local(7004)),
-                            config);
-            case CLUSTER ->
-                    new JedisCluster(
-                            Set.of(local(7002)), config, JedisCluster.DEFAULT_MAX_ATTEMPTS, pool);
-        };
+        var builder =
+                switch (topology) {
+                    case STANDALONE ->
+                            redis.clients.jedis.RedisClient.builder()
+                                    .hostAndPort(IsolatedDeployment.VICTIM, 7000);
+                    case SENTINELS ->
+                            RedisSentinelClient.builder()
+                                    .masterName(PlainDeployment.GROUP)
+                                    .sentinels(Set.of(local(7002), local(7003), local(7004)))
+                                    .sentinelClientConfig(config);
+                    case CLUSTER ->
+                            redis.clients.jedis.RedisClusterClient.builder()
+                                    .nodes(Set.of(local(7002)));
+                };
+        return builder.clientConfig(config).poolConfig(pool).build();
     }
 
     private static HostAndPort local(int port) {
@@ -116,11 +115,7 @@ record RetryingApplication(
                         });
         uri.setTimeout(Duration.ofMillis(timeoutMillis));
         if (topology != Topology.CLUSTER) return RedisClient.create(uri).connect().sync();
-        // These are the defaults of Lettuce 7.9.
-        var refresh =
-                ClusterTopologyRefreshOptions.builder()
-                        .enableAllAdaptiveRefreshTriggers()
-                        .adaptiveRefreshTriggersTimeout(Duration.ofSeconds(5));
+        var refresh = ClusterTopologyRefreshOptions.builder();
         if (refreshMillis > 0) refresh.enablePeriodicRefresh(Duration.ofMillis(refreshMillis));
         var client = RedisClusterClient.create(uri);
         client.setOptions(
