@@ -32,7 +32,8 @@ import picocli.CommandLine.Mixin;
 @ComputeOnly
 class ExperimentPageIT {
 
-    private static final Map<String, String> SETTINGS = Map.of("rate", "20", "down", "5s");
+    private static final Map<String, String> SETTINGS =
+            Map.of("rate", "20", "down", "5s", "timeout", "2s");
 
     @Command
     private static final class ReportOptions {

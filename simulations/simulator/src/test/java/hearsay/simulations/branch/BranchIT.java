@@ -31,7 +31,8 @@ class BranchIT {
 
     /// Uses a low request rate, because the number of requests is irrelevant here.
     private static final Scenario KILL_MASTER =
-            ScenarioCatalogue.scenario("kill-master", new TreeMap<>(Map.of("rate", "50")));
+            ScenarioCatalogue.scenario(
+                    "kill-master", new TreeMap<>(Map.of("rate", "50", "timeout", "2s")));
 
     /// The moments are: the start, before the kill, while the master is suspected, during the
     /// election, after it, and after the old master has returned.

@@ -11,7 +11,6 @@ import hearsay.node.version.ServerVersion;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.ask.PastConsole;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.preload.PreloadedProgram;
 import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.Races;
@@ -46,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FidelityIT {
     private static final String HARDENED =
             """
-            requirepass = "'a secret'", protected-mode = yes, enable-debug-command = no
+            requirepass = "'a secret'", masterauth = "'a secret'", protected-mode = yes, enable-debug-command = no
             rename-command = ["DEBUG ''", "FLUSHALL ''"], unixsocket = "/no/such/socket", unixsocketperm = 700
             """;
 
@@ -185,8 +184,8 @@ class FidelityIT {
     @ValueSource(
             strings = {
                 "masters = 3",
-                "masters = 3, redis-conf.user = \"default off\"",
-                "masters = 1, sentinels.count = 3",
+                "masters = 3, redis-conf { user = [\"default off\", \"sync on '>a secret' +@all\"], masteruser = sync }",
+                "masters = 1, sentinels { count = 3, sentinel-conf = [\"auth-pass 'a secret'\"] }",
                 "managed {}",
                 "kubernetes.readiness { check = synced, period = 1s }"
             })
@@ -202,9 +201,6 @@ class FidelityIT {
             assertThat(run.faultResults()).allMatch(fault -> fault.hits() > 0);
             assertThat(MetricId.FAILOVERS.require(run.metrics())).isEqualTo(1);
             assertThat(MetricId.ACKNOWLEDGED_WRITES.require(run.metrics())).isGreaterThan(30);
-            assertThat(run.doubts())
-                    .map(Doubt::text)
-                    .anyMatch(caveat -> caveat.contains("masterauth"));
         }
     }
 

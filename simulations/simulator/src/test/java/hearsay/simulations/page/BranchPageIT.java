@@ -33,7 +33,8 @@ class BranchPageIT {
         try (Browser browser = Browser.start()) {
             Scenario scenario =
                     ScenarioCatalogue.find(
-                            "kill-master", new TreeMap<>(Map.of("rate", "50", "down", "5s")));
+                            "kill-master",
+                            new TreeMap<>(Map.of("rate", "50", "down", "5s", "timeout", "2s")));
             // The failover is over 20 s after the start.
 
             Branch branch = Branch.of(scenario, 7, Duration.ofSeconds(20), FAULTS);

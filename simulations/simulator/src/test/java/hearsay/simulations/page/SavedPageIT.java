@@ -46,7 +46,8 @@ class SavedPageIT {
         browser = Browser.start();
         Scenario scenario =
                 ScenarioCatalogue.find(
-                                "kill-master", new TreeMap<>(Map.of("rate", "50", "down", "5s")))
+                                "kill-master",
+                                new TreeMap<>(Map.of("rate", "50", "down", "5s", "timeout", "2s")))
                         .withDuration(Duration.ofSeconds(25));
         result = ScenarioRun.runRecorded(scenario, 7);
         reportFile = tempDir.resolve("report.html");

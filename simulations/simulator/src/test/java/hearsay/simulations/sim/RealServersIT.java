@@ -138,7 +138,8 @@ class RealServersIT {
         Scenario scenario =
                 RealServers.apply(
                         ScenarioCatalogue.scenario(
-                                "sentinel-failover", new TreeMap<>(Map.of("rate", "10"))),
+                                "sentinel-failover",
+                                new TreeMap<>(Map.of("rate", "10", "down-after", "2s"))),
                         List.of(redis()));
 
         RunResult result = ScenarioRun.of(scenario, 1);

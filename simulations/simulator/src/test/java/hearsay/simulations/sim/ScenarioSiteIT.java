@@ -25,7 +25,7 @@ class ScenarioSiteIT {
 
     @Test
     void injecting_fault_from_page_shows_both_runs() throws Exception {
-        var settings = new TreeMap<>(Map.of("rate", "50", "down", "5s"));
+        var settings = new TreeMap<>(Map.of("rate", "50", "down", "5s", "timeout", "2s"));
         Scenario scenario =
                 ScenarioCatalogue.find("kill-master", settings)
                         .withDuration(Duration.ofSeconds(25));

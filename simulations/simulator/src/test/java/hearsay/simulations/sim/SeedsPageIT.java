@@ -49,7 +49,8 @@ import picocli.CommandLine;
 class SeedsPageIT {
 
     private static final int SEED_COUNT = 30;
-    private static final Map<String, String> SETTINGS = Map.of("rate", "20", "down", "5s");
+    private static final Map<String, String> SETTINGS =
+            Map.of("rate", "20", "down", "5s", "timeout", "2s");
 
     private Scenario scenario;
     private Browser browser;
@@ -249,7 +250,8 @@ class SeedsPageIT {
         clickOnCurve(farthestSeed);
         browser.awaitText(
                 ".chosen",
-                "sim kill-master --set down=5s --set rate=20 --watch --seed " + farthestSeed);
+                "sim kill-master --set down=5s --set rate=20 --set timeout=2s --watch --seed "
+                        + farthestSeed);
         browser.press(Keys.ESCAPE);
         assertThat(browser.executeScript("return document.querySelector('.chosen').hidden"))
                 .isEqualTo("true");
