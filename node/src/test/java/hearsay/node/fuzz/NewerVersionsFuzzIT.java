@@ -90,7 +90,7 @@ class NewerVersionsFuzzIT {
     }
 
     private static void runAgainstItsVersion(FuzzRun run) {
-        var program = RealRedis.programFor(run.generator().version().line().id());
+        var program = RealRedis.programFor(run.generator().version().lineId());
         try (var server = RealRedis.start(program, FuzzCommands.redisArguments(run.generator()))) {
             run.runAgainst(server);
         }

@@ -71,7 +71,7 @@ class AclLoadIT {
                 "VALKEY_8_0_1", "VALKEY_9_0_3", "VALKEY_9_1_0"
             })
     void disconnects_the_same_clients_as_the_real_server(ServerVersion version) throws Exception {
-        var program = RealRedis.programFor(version.line().id());
+        var program = RealRedis.programFor(version.lineId());
         var file = Files.writeString(directory.resolve("users.acl"), BEFORE).toString();
         try (var real = RealRedis.start(program, "--aclfile", file);
                 var node =

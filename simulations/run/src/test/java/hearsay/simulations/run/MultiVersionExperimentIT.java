@@ -29,10 +29,10 @@ class MultiVersionExperimentIT {
                                 "lasts=40s"))
                 .isZero();
         assertThat(output.toString())
-                .contains("redis-7.2.11 (1 of 2)", "valkey-9.0 (2 of 2)")
+                .contains("redis-7.2.11 (1 of 2)", "valkey-9.0.3 (2 of 2)")
                 .containsPattern(
                         "With a node timeout of 2s clients wait 0\\.\\d s less after an upgrade from"
-                                + " redis-7.2.11 to valkey-9.0, by the medians of 6 runs\\.");
+                                + " redis-7.2.11 to valkey-9.0.3, by the medians of 6 runs\\.");
     }
 
     @Test

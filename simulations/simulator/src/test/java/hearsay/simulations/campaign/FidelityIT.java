@@ -276,7 +276,10 @@ class FidelityIT {
                         new TreeMap<>());
 
         Map<String, String> model = settingsOf(scenario, cells[1], cells[2]);
-        Map<String, String> binary = settingsOf(on(redis(), scenario), cells[1], cells[2]);
+        var binary = new TreeMap<>(settingsOf(on(redis(), scenario), cells[1], cells[2]));
+        // A binary in virtual time needs other values of these three than the stock ones.
+        Map.of("enable-debug-command", "no", "jemalloc-bg-thread", "yes", "loglevel", "notice")
+                .forEach(binary::replace);
 
         assertThat(model).isEqualTo(binary).hasSizeGreaterThan(10);
         // The scenario has not changed the binary's settings either.

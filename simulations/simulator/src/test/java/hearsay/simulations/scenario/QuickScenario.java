@@ -21,7 +21,8 @@ public final class QuickScenario {
     /// Adds those settings as the last lines, unless the scenario states or copies its own.
     public static Scenario read(String text, String file, SortedMap<String, String> settings) {
         String stated = text + settings.keySet();
-        var completed = new StringBuilder(text);
+        // Lines cannot follow the closing brace of a rendered configuration.
+        var completed = new StringBuilder(text.replaceFirst("^\\{(.*)}$", "$1"));
         if (!HAS_OTHER_SOURCE.matcher(stated).find())
             LINES_BY_SETTING.forEach((name, line) -> {
                 if (!stated.matches("(?s).*(?<![\\w-])" + name + "(\"? *[=:]|[,\\]]).*"))
