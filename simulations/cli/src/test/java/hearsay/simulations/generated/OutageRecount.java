@@ -32,6 +32,8 @@ final class OutageRecount {
         checkFailures(run.answer(), run, run.requests(), run.end(), findings);
         findings.checkLimits(run.answer(), Range.atLeast("outage", absentMillis(run)));
         if (endsUnserved(run)) findings.addEstimate(Range.atLeast("outage", POSITIVE_INFINITY));
+        // A served write has still failed if its WAIT does not confirm it.
+        if (run.draft().has("wait.replicas")) return;
         double most = mostMillis(run) + millisAfterEnd(run);
         if (run.answer().figure("outage") > most)
             findings.report(

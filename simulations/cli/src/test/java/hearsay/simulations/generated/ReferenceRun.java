@@ -87,10 +87,11 @@ final class ReferenceRun {
 
         OutageRecount.checkFailures(
                 answer, reference, withoutStaleWrites(probes, own, reference), end - 0.5, findings);
+        // A served write has still failed if its WAIT does not confirm it.
         if (reference.requests().stream()
                         .allMatch(call -> call.isServed() && call.end() - call.start() < 0.1)
                 && reference.promotions().isEmpty()
-                && !draft.has("slots|masters = 4"))
+                && !draft.has("slots|masters = 4|wait.replicas"))
             findings.checkLimits(answer, new Range("outage", 0, 900));
         // While only the probe writes, only the reference meets a fault of the disk.
         boolean mayWriteAlone =

@@ -46,7 +46,7 @@ class MassFailureRecoveryIT {
             assertThat(browser.texts(".curves th[scope=row]"))
                     .containsExactly(
                             "redis-7.2.11, 20 nodes in virtual time",
-                            "valkey-9.0, 20 nodes in virtual time",
+                            "valkey-9.0.3, 20 nodes in virtual time",
                             "Valkey 9.0 on 2000 machines (source)");
             assertThat(browser.texts(".curves th[scope=col]"))
                     .containsExactly("dead masters, %", "0.1", "10", "25", "33", "40", "50");

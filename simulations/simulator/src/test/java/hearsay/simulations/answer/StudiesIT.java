@@ -164,9 +164,9 @@ class StudiesIT {
         assertThat(judged(study("memory"), "worst failover < 5m").criteria().limits())
                 .extracting(Limit::text)
                 .containsExactly(
+                        "worst failover < 5m",
                         "least full syncs > 0",
-                        "worst unfinished full syncs < 1",
-                        "worst failover < 5m");
+                        "worst unfinished full syncs < 1");
         assertThat(Study.UPGRADE.goals(judged(study("upgrade"), "worst outage < 1m")))
                 .extracting(Limit::text)
                 .containsExactly("worst lost writes < 1");
@@ -222,7 +222,13 @@ class StudiesIT {
         assertThat(
                         String.join(
                                 "\n",
-                                Answer.of(ScenarioRun.of(study("node-timeout", "restart=8s"), 1))
+                                Answer.of(
+                                                ScenarioRun.of(
+                                                        study(
+                                                                "node-timeout",
+                                                                "timeout=2s",
+                                                                "restart=8s"),
+                                                        1))
                                         .sentences()))
                 .contains("missed-goal")
                 .doesNotContain("cluster-node-timeout below", "In redis.conf");

@@ -23,7 +23,9 @@ class BuiltInScenariosIT {
                     "k8s-empty-volume",
                     "k8s-new-addresses",
                     "museum/disputed-slot",
-                    "naive-stock");
+                    "naive-stock",
+                    // This one meets Redis' own bug in findings/overtaken-failover.
+                    "sentinel-random");
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("hearsay.simulations.scenario.BuiltInRun#names")

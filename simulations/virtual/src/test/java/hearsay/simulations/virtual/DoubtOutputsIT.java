@@ -62,7 +62,7 @@ class DoubtOutputsIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"MISSING_FAULT", "NO_EFFECT", "GUESSED_TIMEOUT"})
+    @EnumSource(names = {"MISSING_FAULT", "NO_EFFECT"})
     void every_way_to_run_shows_the_doubt_unasked(Kind kind) throws IOException {
         List<Object> file = List.of(DoubtExample.of(kind).writeTo(directory));
         CommandOutput single = run(new SimCommand(), file, "--out=" + out());

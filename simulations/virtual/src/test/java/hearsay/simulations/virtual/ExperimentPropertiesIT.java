@@ -90,12 +90,14 @@ class ExperimentPropertiesIT {
         Path swept = directory.resolve("swept");
         Path set = directory.resolve("set");
 
+        // A sweep tries the libraries only at the settings that pass.
         var sweep =
                 CommandOutput.of(
                         new SimCommand(),
                         file,
                         "--seeds=3",
                         "--limit=mean outage < 2s",
+                        "--second-runs=0",
                         "--sweep=timeout=500ms," + value,
                         "--out",
                         swept);
@@ -105,6 +107,7 @@ class ExperimentPropertiesIT {
                         file,
                         "--seeds=3",
                         "--limit=mean outage < 2s",
+                        "--second-runs=0",
                         "--set=timeout=" + value,
                         "--out",
                         set);
