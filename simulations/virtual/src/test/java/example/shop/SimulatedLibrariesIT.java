@@ -25,7 +25,7 @@ import redis.clients.jedis.exceptions.JedisException;
 /// imitations, with the same figures: 15 requests a second, six attempts of 500 ms, and a server
 /// that is away for four seconds.
 @HearsayRedis
-@Simulated(seeds = 1, capacity = "50")
+@Simulated(seeds = 1, capacity = "commands = 50, connection = 100us")
 @EnabledForJreRange(minVersion = 25, maxVersion = 25)
 @ComputeOnly
 class SimulatedLibrariesIT {
