@@ -26,7 +26,7 @@ class OneClockIT {
             """
             about = "A command runs twice, and then a master crashes."
             lasts = 8s, world.node-timeout = 1s, invariants.runs-once.command = INCR
-            workloads = [{ kind = counters, clients = 2, rate = 20, connection.resend = true }]
+            workloads = [{ kind = counters, clients = 2, rate = 20, arrivals = after-reply, connection.resend = true }]
             faults = [
               { at = 1s, drop-reply = 7001, command = INCR, times = 1 }
               { at = 3s, crash = 7000 }

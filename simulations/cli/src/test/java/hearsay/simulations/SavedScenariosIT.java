@@ -97,7 +97,9 @@ class SavedScenariosIT {
                 "replicas-of-slot-source"
             })
     void one_node_is_enough_where_each_cannot_be_meant(String name) {
-        assertThat(CliResult.run("sim", OLDER.resolve(name + ".conf").toString()).assertSuccess())
+        String file = OLDER.resolve(name + ".conf").toString();
+        // The source is no saved scenario, so it does not state the node timeout of its time.
+        assertThat(CliResult.run("sim", file, "--set", "world.node-timeout=2s").assertSuccess())
                 .contains("is met by any one of its nodes");
     }
 

@@ -158,7 +158,7 @@ class TimelineOracleIT {
                 reply = change.getString("reply");
                 if (reply.isEmpty()) continue;
                 nanos = change.getLong("untilNanos");
-                if (mayHaveChangedMeanwhile()) continue;
+                if (mayHaveChangedMeanwhile() || isStarting()) continue;
                 String text = change.getString("text");
                 if (text.contains("ROLE")) compareRole();
                 else if (text.contains("INFO replication")) compareReplication();
@@ -175,6 +175,13 @@ class TimelineOracleIT {
                                     && !change.getString("state").equals("action"))
                     .map(change -> nanos - change.getLong("fromNanos"))
                     .anyMatch(age -> age > -TRAVEL_NANOS && age < travelNanos);
+        }
+
+        /// The timeline gives a node its role only when it has loaded its files.
+        private boolean isStarting() {
+            var started = find("up").map(change -> change.getLong("fromNanos"));
+            return active("loading")
+                    .anyMatch(load -> started.equals(Optional.of(load.getLong("fromNanos"))));
         }
 
         private void compareRole() {

@@ -62,7 +62,8 @@ class SweepIT {
             delimiter = '|',
             textBlock =
                     """
-                                    0  | most outage < 5s      | seed = 1
+                                    0  | most outage < 5s      | workloads = [{ kind = counters, rate = 30, clients = 1, connection.library = hearsay }]
+                    2  | most outage < 5s      | seed = 1
                                     1  | most outage < 500ms   | seed = 1
                                     1  | most outage < 5s      | limits = ["least availability = 100%"]
                                     2  | p99 outage < 5s       | seed = 1

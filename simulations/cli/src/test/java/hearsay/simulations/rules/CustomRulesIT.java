@@ -77,6 +77,7 @@ class CustomRulesIT {
                         directory.resolve("jitter.conf"),
 """
 about = "A master crashes while the packets of one voter take up to 500 ms."
+world.node-timeout = 2s
 lasts = 20s
 faults = [
   { at = 0s, delay = 7001, latency = 1ms..500ms }
@@ -103,7 +104,7 @@ faults = [
         run(0, SIM + " --seeds 1 --sweep rules=my.Fast,my.Fast@7003");
 
         assertThat(output)
-                .contains("on the model of redis-7.2 with the rules my.Fast, my.Fast@7003");
+                .contains("on the model of redis-7.2.11 with the rules my.Fast, my.Fast@7003");
     }
 
     @Test
