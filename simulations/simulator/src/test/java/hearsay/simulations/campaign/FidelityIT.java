@@ -282,7 +282,8 @@ class FidelityIT {
                 .forEach(binary::replace);
 
         assertThat(model).isEqualTo(binary).hasSizeGreaterThan(10);
-        // The scenario has not changed the binary's settings either.
+        // The scenario has not changed the binary's settings either. Cluster mode has one database.
+        binary.remove("databases", "1");
         var stock = new StockConfig(ServerVersion.DEFAULT);
         binary.forEach((name, value) ->
                 OwnDefaults.stockValueOf(name, stock)
