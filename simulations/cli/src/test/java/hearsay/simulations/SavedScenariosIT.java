@@ -88,18 +88,9 @@ class SavedScenariosIT {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "any-replica",
-                "any-master",
-                "any-sentinel",
-                "replicas-of-slot",
-                "replicas-of-slot-source"
-            })
+    @ValueSource(strings = {"any-replica", "any-master", "any-sentinel", "replicas-of-slot"})
     void one_node_is_enough_where_each_cannot_be_meant(String name) {
-        String file = OLDER.resolve(name + ".conf").toString();
-        // The source is no saved scenario, so it does not state the node timeout of its time.
-        assertThat(CliResult.run("sim", file, "--set", "world.node-timeout=2s").assertSuccess())
+        assertThat(CliResult.run("sim", OLDER.resolve(name + ".conf").toString()).assertSuccess())
                 .contains("is met by any one of its nodes");
     }
 

@@ -190,6 +190,11 @@ public final class BinaryServer {
         return elections;
     }
 
+    /// Returns whether something, such as MIGRATE, has kept the server from its event loop.
+    public boolean isUnresponsive() {
+        return poller.isOverdue();
+    }
+
     /// Returns whether the server's event loop is blocked in a call to the disk.
     public boolean isWaitingForDisk() {
         return isWaitingForDisk;

@@ -29,6 +29,9 @@ final class StatusPoller implements Connection {
     /// They are sent at this period, unless there is a sign of a change.
     private static final long CLUSTER_PERIOD_NANOS = 1_000_000_000;
 
+    /// Twice the longest period of the server's cron.
+    private static final long MAX_STATUS_AGE_NANOS = 2_000_000_000;
+
     private static final String AUTH = "AUTH";
     private static final String CLIENT_ADDRESS = "127.0.0.1:1";
 
@@ -71,6 +74,11 @@ final class StatusPoller implements Connection {
     /// Returns the last status; null until the server has reported one.
     @Nullable ReportedStatus status() {
         return status;
+    }
+
+    /// Returns whether the server has stopped answering, as it does in a blocking command.
+    boolean isOverdue() {
+        return status != null && nanos.getAsLong() - status.askedNanos() > MAX_STATUS_AGE_NANOS;
     }
 
     /// Starts a round if one is due and none is in progress.

@@ -57,6 +57,11 @@ final class BinaryNodeView extends ReportedNodeView {
     }
 
     @Override
+    public boolean isMissingTimers() {
+        return host.status() != null && server().isUnresponsive();
+    }
+
+    @Override
     public int startCount() {
         return host.startCount();
     }

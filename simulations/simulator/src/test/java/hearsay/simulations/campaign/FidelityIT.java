@@ -90,6 +90,21 @@ class FidelityIT {
     }
 
     @Test
+    void master_that_is_blocked_in_migrate_is_not_serving_in_a_minority() {
+        String text =
+                """
+                world.node-timeout = 1s, lasts = 12s, workloads = []
+                faults = [
+                  { at = 100ms, send = 7000, command = "SET book v" }
+                  { at = 3s, isolate = 7000, for = 8s }
+                  { at = 3010ms, send = 7000, command = "MIGRATE host-of:7001 7001 book 0 7000" }
+                ]
+                """;
+
+        for (var run : onBoth(read(text))) assertThat(Verdict.of(run).violated()).isEmpty();
+    }
+
+    @Test
     void restart_drops_the_transactions_that_the_default_user_may_not_run() {
         String text =
                 """

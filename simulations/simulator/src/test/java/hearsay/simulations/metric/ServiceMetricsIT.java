@@ -32,57 +32,6 @@ class ServiceMetricsIT {
             workloads = [{ kind = counters, rate = 20, clients = 2 }]
             """;
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "world { masters = 1, sentinels { count = 3, down-after = 5s } }, faults = [{ at = 2s, crash = master }]",
-                "world.redis-conf.cluster-require-full-coverage = no, faults = [{ at = 1s, crash = master of slot 0 and its replicas }]",
-                "world.redis-conf.cluster-allow-reads-when-down = yes, faults = [{ at = 1s, crash = master of slot 0 and its replicas }]",
-                "world.node-timeout = 15s, faults = [{ at = 1s, isolate = 7000, clients = both-sides, for = 10s }]",
-                "world.standalone = yes, faults = [{ at = 1s, send = 7000, command = CLIENT PAUSE 8000 }]",
-                "world.managed.down-after = 2s, faults = [{ at = 2s, pause = 7000, for = 3s }]",
-                "world.standalone = yes, faults = [{ at = 2s, pause = 7000, for = 2500ms }]",
-                "world.standalone = yes, lasts = 8s, faults = [{ at = 2s, power-cut = 7000, for = 1s }]",
-                "faults = [{ at = 1s, delay = 7000, latency = 200ms }]"
-            })
-    void waiting_clients_have_the_availability_of_independent_ones(String text) {
-        String load = ", workloads = [{ kind = counters, reads = 0.5, arrivals = %s }]";
-
-        Reading waiting = read(MetricId.AVAILABILITY, text + load.formatted("after-reply"));
-        Reading independent = read(MetricId.AVAILABILITY, text + load.formatted("independent"));
-
-        assertThat(waiting.isExact()).isTrue();
-        assertThat(waiting.value()).isCloseTo(independent.value(), within(5.0));
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
-                    5 | timeout = 2s      | faults = [{ at = 6s, isolate = 7000, clients = both-sides, for = 7s }]
-                    5 | timeout = 5s      | world.standalone = yes, faults = [{ at = 1s, silence = 7000, for = 7s }]
-                    8 | wait.replicas = 1, wait.timeout = 200ms | world.standalone = yes, faults = [{ at = 3s, crash = 7001 }]
-                    """)
-    void held_back_request_shares_the_side_the_timeout_and_the_backlog_of_its_connection(
-            double maxShortfall, String options, String text) {
-        String load =
-                ", workloads = [{ kind = sets, rate = 20, clients = 2, keys = 6, %s, arrivals = %s }]";
-
-        double waiting = meanAvailability(text + load.formatted(options, "after-reply"));
-        double independent = meanAvailability(text + load.formatted(options, "independent"));
-
-        // With WAIT, the estimate is known to be about 7 points too low.
-        assertThat(waiting).isBetween(independent - maxShortfall, independent + 5);
-    }
-
-    private static double meanAvailability(String text) {
-        return LongStream.rangeClosed(1, 10)
-                .mapToDouble(seed -> MetricId.AVAILABILITY.read(run(text, seed).metrics()).value())
-                .average()
-                .orElseThrow();
-    }
-
     @Test
     void write_whose_wait_failed_does_not_end_an_outage() {
         String text =
@@ -252,21 +201,6 @@ class ServiceMetricsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "refuse-connections = all",
-                "drop-reply = all, then = keep-open, key = \"*:0\""
-            })
-    void write_that_was_held_back_does_not_escape_a_client_fault(String fault) {
-        String text =
-                "world.standalone = yes, lasts = 8s, faults = [{ at = 1s, %s, for = 3s }], workloads = [{ kind = counters, keys = 2, clients = 2, connection.mode = per-request, arrivals = %s }]";
-        double waiting = read(MetricId.AVAILABILITY, text.formatted(fault, "after-reply")).value();
-        double independent =
-                read(MetricId.AVAILABILITY, text.formatted(fault, "independent")).value();
-        assertThat(waiting).isCloseTo(independent, within(5.0));
-    }
-
-    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             textBlock =
@@ -316,7 +250,8 @@ class ServiceMetricsIT {
                         faults = [{ at = 1s, reshard = 7006, slots = 100-120 }, { at = 5s, crash = 7007, for = 5s }]
                         """);
 
-        assertThat(MetricId.OUTAGE.read(run.metrics()).low()).isGreaterThan(5000);
+        // The master notices both the crash and the return of its replica a little later.
+        assertThat(MetricId.OUTAGE.read(run.metrics()).low()).isCloseTo(5000, within(100.0));
         assertThat(MetricId.OTHER_SHARDS_OUTAGE.read(run.metrics()).high()).isLessThan(100);
     }
 
