@@ -15,7 +15,6 @@ import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.shard.LossCause;
 import hearsay.tiers.ComputeOnly;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
