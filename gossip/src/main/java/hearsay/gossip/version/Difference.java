@@ -199,6 +199,10 @@ public enum Difference {
             "-",
             "8.0",
             "An import ends when another shard claims the slot, and completes when the source stops claiming it."),
+    MIGRATE_STOPS_CONNECTING(
+            "7.4",
+            "8.0",
+            "MIGRATE fails if it cannot connect within its timeout. It does not wait as long again to write."),
     EXPORTS_SLOTS_ATOMICALLY(
             "-", "9.0", "CLUSTER MIGRATESLOTS, sent to the source, moves slots atomically."),
     MIGRATION_FORGETS_DATABASE(

@@ -1,5 +1,6 @@
 package hearsay.node.migration;
 
+import hearsay.gossip.version.Difference;
 import hearsay.node.config.Settings;
 import hearsay.node.keyspace.Entry;
 import hearsay.node.persistence.DumpPayload;
@@ -61,6 +62,7 @@ final class KeyMigration {
     private final MigrationCallback callback;
 
     private boolean isConnecting;
+    private boolean hasConnectTimedOut;
     private @Nullable TargetLink link;
     private boolean canRetry = true;
     private long deadlineMillis;
@@ -96,6 +98,7 @@ final class KeyMigration {
     void begin() {
         extendDeadline();
         isConnecting = true;
+        hasConnectTimedOut = false;
         var cached = links.takeIdle(options.target());
         if (cached != null) {
             link = cached;
@@ -111,9 +114,8 @@ final class KeyMigration {
         var newLink = links.create(options.target());
         link = newLink;
         newLink.setOwner(this);
-        // Longer than the migration's timeout, so that the tick times out an unresponsive target
-        // first.
-        long timeout = Math.min(options.timeoutMillis(), Integer.MAX_VALUE / 2) + 1000;
+        // This is longer than both waits, so that the tick times out an unresponsive target first.
+        long timeout = 2 * Math.min(options.timeoutMillis(), Integer.MAX_VALUE / 4) + 1000;
         links.open(newLink, options.host(), port, timeout);
     }
 
@@ -257,12 +259,23 @@ final class KeyMigration {
         unsentBytes = remaining;
         if (nowMillis < deadlineMillis) return;
         if (isConnecting) {
-            requireLink().close();
-            fail(CONNECT_ERROR);
+            onConnectTimeout();
             return;
         }
         requireLink().close();
         failWithIoError(remaining > 0);
+    }
+
+    /// Redis 7.2 overlooks this timeout, and then waits for the connection in its first write.
+    private void onConnectTimeout() {
+        boolean isReported = settings.server().version().has(Difference.MIGRATE_STOPS_CONNECTING);
+        if (isReported || hasConnectTimedOut) {
+            requireLink().close();
+            fail(isReported ? CONNECT_ERROR : WRITE_ERROR);
+            return;
+        }
+        hasConnectTimedOut = true;
+        extendDeadline();
     }
 
     private void failWithIoError(boolean writing) {

@@ -197,11 +197,11 @@ class MigrateTest {
         source.call("SET color red");
         network.partition(source, target);
         migrateClient.send(MIGRATE_TO_TARGET + "color 0 300");
-        network.advance(200);
+        network.advance(500);
         assertThat(migrateClient.take()).isEmpty();
         network.advance(300);
         assertThat(migrateClient.take())
-                .isEqualTo("(error) IOERR error or timeout connecting to the client");
+                .isEqualTo("(error) IOERR error or timeout writing to target instance");
 
         network.heal(source, target);
         assertThat(migrate("color 0 300 COPY")).isEqualTo("OK");

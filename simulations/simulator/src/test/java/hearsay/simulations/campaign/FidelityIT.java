@@ -89,6 +89,34 @@ class FidelityIT {
             assertThat(MetricId.FAILOVERS.require(run.metrics())).isEqualTo(1);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "redis-7.2, 4, writing to target instance",
+        "redis-7.4, 2, connecting to the client",
+        "valkey-9.1, 2, connecting to the client"
+    })
+    void migrate_to_a_silent_address_waits_twice_in_redis_7_2(
+            String version, int seconds, String error) {
+        var scenario =
+                read(
+                        """
+                        world { standalone = yes, version = %s }, lasts = 8s, workloads = []
+                        faults = [
+                          { at = 100ms, send = 7000, command = "SET book v" }
+                          { at = 1s, isolate = 7001, for = 6s }
+                          { at = 2s, send = 7000, command = "MIGRATE host-of:7001 7001 book 0 2000" }
+                        ]
+                        """
+                                .formatted(version));
+
+        for (var run :
+                List.of(
+                        ScenarioRun.of(scenario, 1),
+                        run(scenario, ExternalTools.requireServer(version))))
+            assertThat(timelineOf(run))
+                    .containsPattern("after %s\\.\\d s: .*%s".formatted(seconds, error));
+    }
+
     @Test
     void master_that_is_blocked_in_migrate_is_not_serving_in_a_minority() {
         String text =
