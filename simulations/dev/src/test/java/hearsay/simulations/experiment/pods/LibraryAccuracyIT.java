@@ -18,8 +18,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Compares the availability of unmodified libraries on plain servers with that of their
-/// imitations. It takes the properties of [OverloadAccuracyIT].
+/// Compares the availability of unmodified libraries in a failover of plain servers with that of
+/// their imitations. It takes the properties of [OverloadAccuracyIT].
 @Soak
 class LibraryAccuracyIT {
     private static final int COUNT = 20;
@@ -30,11 +30,11 @@ class LibraryAccuracyIT {
     @Test
     void availability_agrees_within_three_points(@TempDir Path temporary) throws Exception {
         var random = new SplittableRandom(Long.getLong("hearsay.overloads.seed", 1));
-        List<String> libraries = new ArrayList<>(OverloadSetting.LIBRARIES);
+        List<String> libraries = new ArrayList<>(List.of("lettuce", "jedis", "redis-py-7"));
         if (!PlainOverload.REDIS_PY_8.isEmpty()) libraries.add("redis-py");
         var settings =
                 IntStream.range(0, COUNT)
-                        .mapToObj(i -> OverloadSetting.drawLight(random, i, libraries))
+                        .mapToObj(i -> OverloadSetting.drawFailover(random, i, libraries))
                         .toList();
         Path directory =
                 Path.of(System.getProperty("hearsay.overloads.results", temporary.toString()));

@@ -73,15 +73,16 @@ record OverloadSetting(
                 canRefresh && random.nextBoolean() ? 5000 : 0);
     }
 
-    /// Draws a crash or a stall under a light load, whose result is an availability.
-    static OverloadSetting drawLight(SplittableRandom random, int index, List<String> libraries) {
-        var topology = Topology.values()[index % 3];
+    /// Draws a crash or a stall under a light load that lasts long enough for a failover.
+    static OverloadSetting drawFailover(
+            SplittableRandom random, int index, List<String> libraries) {
+        var topology = index / libraries.size() % 2 == 0 ? Topology.CLUSTER : Topology.SENTINELS;
         return new OverloadSetting(
                 libraries.get(index % libraries.size()),
                 topology,
                 VERSIONS.get(random.nextInt(VERSIONS.size())),
                 random.nextBoolean() ? Fault.CRASH : Fault.PAUSE,
-                random.nextInt(1000, 8001),
+                random.nextInt(5000, 12_001),
                 2,
                 0,
                 true,
