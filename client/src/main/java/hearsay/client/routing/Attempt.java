@@ -3,7 +3,6 @@ package hearsay.client.routing;
 import hearsay.client.connection.ConnectionFailure;
 import hearsay.client.connection.Endpoint;
 import hearsay.client.connection.Reply;
-import hearsay.client.routing.RequestFailed.Ending;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -157,7 +156,7 @@ public final class Attempt {
         if (nowMillis >= deadlineMillis) {
             boolean unanswered = state instanceof State.InFlight;
             maybeExecuted |= unanswered;
-            return unanswered ? prependRefresh(fail(Ending.TIMED_OUT)) : fail(Ending.TIMED_OUT);
+            return unanswered ? prependRefresh(timeOut()) : timeOut();
         }
         if (state instanceof State.Pausing(long until, Target next) && nowMillis >= until)
             return List.of(send(next, false, Why.RETRIED));
@@ -206,7 +205,7 @@ public final class Attempt {
         lastConnectionFailure = failure;
         maybeExecuted |= failure.maybeExecuted();
         return switch (failure.kind()) {
-            case AUTHENTICATION, CLOSED -> fail(Ending.NOT_RETRIED);
+            case AUTHENTICATION, CLOSED -> fail(lastError);
             case OVERLOAD -> backOff(initialTarget, nowMillis);
             case CONNECT, HANDSHAKE, BROKEN, TIMEOUT, MALFORMED -> {
                 var effects = new ArrayList<Effect>();
@@ -214,7 +213,7 @@ public final class Attempt {
                 boolean unsafeToRetry = failure.maybeExecuted() && !idempotent;
                 effects.addAll(
                         unsafeToRetry
-                                ? prependRefresh(fail(Ending.NOT_RETRIED))
+                                ? prependRefresh(fail(lastError))
                                 : refreshAndBackOff(to, nowMillis));
                 yield effects;
             }
@@ -235,10 +234,10 @@ public final class Attempt {
     private List<Effect> backOff(Target next, long nowMillis) {
 
         consecutiveRedirects = 0;
-        if (policy.redirectsOnly()) return fail(Ending.NOT_RETRIED);
-        if (attempts >= policy.attemptsMax()) return fail(Ending.OUT_OF_ATTEMPTS);
+        if (policy.redirectsOnly()) return fail(lastError);
+        if (attempts >= policy.attemptsMax()) return fail(lastError);
         long until = nowMillis + policy.pauseMillis(pauses++, random);
-        if (until >= deadlineMillis) return fail(Ending.TIMED_OUT);
+        if (until >= deadlineMillis) return timeOut();
         state = new State.Pausing(until, next);
         return List.of(new Effect.WakeAt(until));
     }
@@ -254,17 +253,18 @@ public final class Attempt {
         return List.of(new Effect.Complete(reply));
     }
 
-    private List<Effect> fail(Ending ending) {
+    private List<Effect> timeOut() {
+        return fail("timed out; last error: " + lastError);
+    }
+
+    private List<Effect> fail(String reason) {
         state = State.Done.DONE;
-        String reason =
-                ending == Ending.TIMED_OUT ? "timed out; last error: " + lastError : lastError;
         return List.of(
                 new Effect.Fail(
                         new RequestFailed(
                                 reason,
                                 maybeExecuted,
                                 attempts,
-                                ending,
                                 lastErrorCode,
                                 lastConnectionFailure)));
     }

@@ -7,29 +7,19 @@ import org.jspecify.annotations.Nullable;
 /// The single error reported for a request that got no usable reply after all retries.
 public final class RequestFailed extends RuntimeException {
 
-    /// The reason why the client made no further attempt.
-    public enum Ending {
-        /// The last error does not allow a retry, or the retry policy leaves it to the caller.
-        NOT_RETRIED,
-        OUT_OF_ATTEMPTS,
-        TIMED_OUT
-    }
-
     private final boolean maybeExecuted;
     private final int attempts;
-    private final Ending ending;
     private final String errorCode;
     private final @Nullable ConnectionFailure connectionFailure;
 
     RequestFailed(String reason, boolean maybeExecuted, int attempts) {
-        this(reason, maybeExecuted, attempts, Ending.NOT_RETRIED, "", null);
+        this(reason, maybeExecuted, attempts, "", null);
     }
 
     RequestFailed(
             String reason,
             boolean maybeExecuted,
             int attempts,
-            Ending ending,
             String errorCode,
             @Nullable ConnectionFailure connectionFailure) {
         super(
@@ -43,7 +33,6 @@ public final class RequestFailed extends RuntimeException {
                 false);
         this.maybeExecuted = maybeExecuted;
         this.attempts = attempts;
-        this.ending = ending;
         this.errorCode = errorCode;
         this.connectionFailure = connectionFailure;
     }
@@ -55,10 +44,6 @@ public final class RequestFailed extends RuntimeException {
 
     public int attempts() {
         return attempts;
-    }
-
-    public Ending ending() {
-        return ending;
     }
 
     /// Returns the code of the last error, such as `CLUSTERDOWN`, if that was a reply; otherwise

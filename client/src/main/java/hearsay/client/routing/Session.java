@@ -80,7 +80,6 @@ public final class Session implements AutoCloseable {
                 String.valueOf(cause.getMessage()),
                 cause.maybeExecuted(),
                 1,
-                RequestFailed.Ending.NOT_RETRIED,
                 cause.errorCode(),
                 cause);
     }
