@@ -19,30 +19,28 @@ import java.util.stream.Stream;
 final class Generators {
 
     // spotless:off
-    static final List<Generator> ALL =
-            List.of(
-                    new KeysGenerator(),
-                    new StringsGenerator(),
-                    new ListsGenerator(),
-                    new SortGenerator(),
-                    new HashesGenerator(),
-                    new SetsGenerator(),
-                    new SortedSetsGenerator(),
-                    new LexGenerator(),
-                    new GeoGenerator(),
-                    new StreamsGenerator(),
-                    new BitmapGenerator(),
-                    new HyperLogLogGenerator(),
-                    new ValuesGenerator(),
-                    new KeyPositionsGenerator(),
-                    new AclGenerator(),
-                    new LuaGenerator(),
-                    new JsonGenerator(),
-                    new MessagePackGenerator(),
-                    new StructGenerator(),
-                    new BitGenerator(),
-                    new ScriptedCommandsGenerator());
-
+    static final List<Generator> ALL = List.of(
+            new KeysGenerator(),
+            new StringsGenerator(),
+            new ListsGenerator(),
+            new SortGenerator(),
+            new HashesGenerator(),
+            new SetsGenerator(),
+            new SortedSetsGenerator(),
+            new LexGenerator(),
+            new GeoGenerator(),
+            new StreamsGenerator(),
+            new BitmapGenerator(),
+            new HyperLogLogGenerator(),
+            new ValuesGenerator(),
+            new KeyPositionsGenerator(),
+            new AclGenerator(),
+            new LuaGenerator(),
+            new JsonGenerator(),
+            new MessagePackGenerator(),
+            new StructGenerator(),
+            new BitGenerator(),
+            new ScriptedCommandsGenerator());
     // spotless:on
 
     /// Generators for features newer than Redis 7.2, one per version.

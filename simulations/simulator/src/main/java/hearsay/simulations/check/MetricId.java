@@ -40,156 +40,96 @@ public record MetricId(String name, Unit unit, Direction worse, Evidence needs) 
 
     // spotless:off
     // Failovers.
-    public static final MetricId FAILOVER = register(MILLIS, HIGH, WHOLE_RUN, "failover");
-    public static final MetricId LONGEST_FAILOVER =
-            register(MILLIS, HIGH, WHOLE_RUN, "longest failover");
-    public static final MetricId TIME_TO_FIRST_WRITE =
-            register(MILLIS, HIGH, WHOLE_RUN, "time to first write");
-    public static final MetricId FAILOVERS = register(COUNT, HIGH, WHOLE_RUN, "failovers");
-    public static final MetricId NEEDLESS_FAILOVERS =
-            register(COUNT, HIGH, WHOLE_RUN, "needless failovers");
-    public static final MetricId ELECTIONS = register(COUNT, HIGH, WHOLE_RUN, "elections");
-    public static final MetricId REFUSED_VOTES = register(COUNT, HIGH, WHOLE_RUN, "refused votes");
-    public static final MetricId RULE_CALLS =
-            register(COUNT, HIGH, WHOLE_RUN, "calls of custom rules");
+    public static final MetricId FAILOVER              = register(MILLIS,    HIGH, WHOLE_RUN,   "failover");
+    public static final MetricId LONGEST_FAILOVER      = register(MILLIS,    HIGH, WHOLE_RUN,   "longest failover");
+    public static final MetricId TIME_TO_FIRST_WRITE   = register(MILLIS,    HIGH, WHOLE_RUN,   "time to first write");
+    public static final MetricId FAILOVERS             = register(COUNT,     HIGH, WHOLE_RUN,   "failovers");
+    public static final MetricId NEEDLESS_FAILOVERS    = register(COUNT,     HIGH, WHOLE_RUN,   "needless failovers");
+    public static final MetricId ELECTIONS             = register(COUNT,     HIGH, WHOLE_RUN,   "elections");
+    public static final MetricId REFUSED_VOTES         = register(COUNT,     HIGH, WHOLE_RUN,   "refused votes");
+    public static final MetricId RULE_CALLS            = register(COUNT,     HIGH, WHOLE_RUN,   "calls of custom rules");
 
     // Clients.
-    public static final MetricId OPERATIONS = register(COUNT, LOW, WHOLE_RUN, "operations");
-    public static final MetricId REFUSED_OPERATIONS =
-            register(COUNT, HIGH, REQUESTS, "refused operations");
-    public static final MetricId UNANSWERED_OPERATIONS =
-            register(COUNT, HIGH, REQUESTS, "operations without answer");
-    public static final MetricId OUTAGE = register(MILLIS, HIGH, REQUESTS, "outage");
-    public static final MetricId OTHER_SHARDS_OUTAGE =
-            register(MILLIS, HIGH, REQUESTS, "outage of other shards");
-    public static final MetricId CLIENT_OUTAGE = register(MILLIS, HIGH, REQUESTS, "client outage");
-    public static final MetricId MISSED_MESSAGES =
-            register(COUNT, HIGH, REQUESTS, "missed messages");
-    public static final MetricId AVAILABILITY = register(SHARE, LOW, REQUESTS, "availability");
-    public static final MetricId MEDIAN_LATENCY =
-            register(MILLIS, HIGH, REQUESTS, "latency median");
-    public static final MetricId P99_LATENCY = register(MILLIS, HIGH, REQUESTS, "latency p99");
-    public static final MetricId MAX_LATENCY = register(MILLIS, HIGH, REQUESTS, "latency longest");
-    public static final MetricId MOVED_REPLIES = register(COUNT, HIGH, REQUESTS, "MOVED replies");
-    public static final MetricId ASK_REPLIES = register(COUNT, HIGH, REQUESTS, "ASK replies");
-    public static final MetricId TRYAGAIN_REPLIES =
-            register(COUNT, HIGH, REQUESTS, "TRYAGAIN replies");
-    public static final MetricId CLUSTERDOWN_REPLIES =
-            register(COUNT, HIGH, REQUESTS, "CLUSTERDOWN replies");
-    public static final MetricId CLIENT_FAULT_HITS =
-            register(COUNT, HIGH, WHOLE_RUN, "hits of client faults");
-    public static final MetricId REPEATED_EXECUTIONS =
-            register(COUNT, HIGH, REQUESTS, "repeated executions");
+    public static final MetricId OPERATIONS            = register(COUNT,     LOW,  WHOLE_RUN,   "operations");
+    public static final MetricId REFUSED_OPERATIONS    = register(COUNT,     HIGH, REQUESTS,    "refused operations");
+    public static final MetricId UNANSWERED_OPERATIONS = register(COUNT,     HIGH, REQUESTS,    "operations without answer");
+    public static final MetricId OUTAGE                = register(MILLIS,    HIGH, REQUESTS,    "outage");
+    public static final MetricId OTHER_SHARDS_OUTAGE   = register(MILLIS,    HIGH, REQUESTS,    "outage of other shards");
+    public static final MetricId CLIENT_OUTAGE         = register(MILLIS,    HIGH, REQUESTS,    "client outage");
+    public static final MetricId MISSED_MESSAGES       = register(COUNT,     HIGH, REQUESTS,    "missed messages");
+    public static final MetricId AVAILABILITY          = register(SHARE,     LOW,  REQUESTS,    "availability");
+    public static final MetricId MEDIAN_LATENCY        = register(MILLIS,    HIGH, REQUESTS,    "latency median");
+    public static final MetricId P99_LATENCY           = register(MILLIS,    HIGH, REQUESTS,    "latency p99");
+    public static final MetricId MAX_LATENCY           = register(MILLIS,    HIGH, REQUESTS,    "latency longest");
+    public static final MetricId MOVED_REPLIES         = register(COUNT,     HIGH, REQUESTS,    "MOVED replies");
+    public static final MetricId ASK_REPLIES           = register(COUNT,     HIGH, REQUESTS,    "ASK replies");
+    public static final MetricId TRYAGAIN_REPLIES      = register(COUNT,     HIGH, REQUESTS,    "TRYAGAIN replies");
+    public static final MetricId CLUSTERDOWN_REPLIES   = register(COUNT,     HIGH, REQUESTS,    "CLUSTERDOWN replies");
+    public static final MetricId CLIENT_FAULT_HITS     = register(COUNT,     HIGH, WHOLE_RUN,   "hits of client faults");
+    public static final MetricId REPEATED_EXECUTIONS   = register(COUNT,     HIGH, REQUESTS,    "repeated executions");
 
     // Lost writes.
-    public static final MetricId ACKNOWLEDGED_WRITES =
-            register(COUNT, LOW, WHOLE_RUN, "acknowledged writes");
-    public static final MetricId LOST_WRITES =
-            register(COUNT, HIGH, WRITES, "lost acknowledged writes");
-    public static final MetricId LOST_WRITES_PERCENT =
-            register(PERCENT, HIGH, WRITES, "lost of what was acknowledged");
-    public static final MetricId MEDIAN_LOST_WRITE_AGE =
-            register(MILLIS, HIGH, WRITES, "lost before the failover, median");
-    public static final MetricId MAX_LOST_WRITE_AGE =
-            register(MILLIS, HIGH, WRITES, "lost before the failover, at most");
-    public static final MetricId STALE_MASTER_WRITES =
-            register(COUNT, HIGH, WHOLE_RUN, "acknowledged after the failover by the old master");
-    public static final MetricId LOST_CONFIRMED_WRITES =
-            register(COUNT, HIGH, WRITES, "lost although WAIT confirmed them");
-    public static final MetricId CONFIRMED_WRITES =
-            register(COUNT, LOW, WHOLE_RUN, "writes confirmed by WAIT");
-    public static final MetricId UNREADABLE_KEYS =
-            register(COUNT, HIGH, WHOLE_RUN, "keys that could not be read back");
-    public static final MetricId EVICTED_KEYS =
-            register(COUNT, HIGH, WHOLE_RUN, "keys evicted at maxmemory");
-    public static final MetricId EVICTED_OR_LOST =
-            register(COUNT, HIGH, WHOLE_RUN, "writes evicted or lost");
-    public static final MetricId AMBIGUOUS_KEYS =
-            register(COUNT, HIGH, WHOLE_RUN, "keys that may hide a loss");
+    public static final MetricId ACKNOWLEDGED_WRITES   = register(COUNT,     LOW,  WHOLE_RUN,   "acknowledged writes");
+    public static final MetricId LOST_WRITES           = register(COUNT,     HIGH, WRITES,      "lost acknowledged writes");
+    public static final MetricId LOST_WRITES_PERCENT   = register(PERCENT,   HIGH, WRITES,      "lost of what was acknowledged");
+    public static final MetricId MEDIAN_LOST_WRITE_AGE = register(MILLIS,    HIGH, WRITES,      "lost before the failover, median");
+    public static final MetricId MAX_LOST_WRITE_AGE    = register(MILLIS,    HIGH, WRITES,      "lost before the failover, at most");
+    public static final MetricId STALE_MASTER_WRITES   = register(COUNT,     HIGH, WHOLE_RUN,   "acknowledged after the failover by the old master");
+    public static final MetricId LOST_CONFIRMED_WRITES = register(COUNT,     HIGH, WRITES,      "lost although WAIT confirmed them");
+    public static final MetricId CONFIRMED_WRITES      = register(COUNT,     LOW,  WHOLE_RUN,   "writes confirmed by WAIT");
+    public static final MetricId UNREADABLE_KEYS       = register(COUNT,     HIGH, WHOLE_RUN,   "keys that could not be read back");
+    public static final MetricId EVICTED_KEYS          = register(COUNT,     HIGH, WHOLE_RUN,   "keys evicted at maxmemory");
+    public static final MetricId EVICTED_OR_LOST       = register(COUNT,     HIGH, WHOLE_RUN,   "writes evicted or lost");
+    public static final MetricId AMBIGUOUS_KEYS        = register(COUNT,     HIGH, WHOLE_RUN,   "keys that may hide a loss");
 
     // Declared data and Kubernetes.
-    public static final MetricId FULL_SYNCS = register(COUNT, HIGH, WHOLE_RUN, "full syncs");
-    public static final MetricId PARTIAL_SYNCS = register(COUNT, HIGH, WHOLE_RUN, "partial syncs");
-    public static final MetricId TIME_WITHOUT_REPLICA =
-            register(MILLIS, HIGH, WHOLE_RUN, "time without a synced replica");
-    public static final MetricId TIME_WITH_OPEN_SLOT =
-            register(MILLIS, HIGH, WHOLE_RUN, "time with an open slot");
-    public static final MetricId UNFINISHED_FULL_SYNCS =
-            register(COUNT, HIGH, WHOLE_RUN, "unfinished full syncs");
-    public static final MetricId LONGEST_FULL_SYNC =
-            register(MILLIS, HIGH, WHOLE_RUN, "longest full sync");
-    public static final MetricId PEAK_REPLICATION_LAG =
-            register(MILLIS, HIGH, WHOLE_RUN, "peak replication lag");
-    public static final MetricId LONGEST_LOAD = register(MILLIS, HIGH, WHOLE_RUN, "longest load");
-    public static final MetricId LONGEST_FORK = register(MILLIS, HIGH, WHOLE_RUN, "longest fork");
-    public static final MetricId EMPTIED_SHARDS =
-            register(COUNT, HIGH, WHOLE_RUN, "shards that lost their declared data");
-    public static final MetricId PROBE_KILLS = register(COUNT, HIGH, WHOLE_RUN, "kills by probes");
-    public static final MetricId GRACE_PERIOD_KILLS =
-            register(COUNT, HIGH, WHOLE_RUN, "kills after the grace period");
-    public static final MetricId CONTAINER_RESTARTS =
-            register(COUNT, HIGH, WHOLE_RUN, "container restarts");
-    public static final MetricId REFUSED_EVICTIONS =
-            register(COUNT, HIGH, WHOLE_RUN, "refused evictions");
-    public static final MetricId MOST_PODS_UNAVAILABLE =
-            register(COUNT, HIGH, WHOLE_RUN, "most pods unavailable at once");
-    public static final MetricId ROLLING_UPDATE =
-            register(MILLIS, HIGH, WHOLE_RUN, "rolling update");
-    public static final MetricId DRAIN = register(MILLIS, HIGH, WHOLE_RUN, "drain");
+    public static final MetricId FULL_SYNCS            = register(COUNT,     HIGH, WHOLE_RUN,   "full syncs");
+    public static final MetricId PARTIAL_SYNCS         = register(COUNT,     HIGH, WHOLE_RUN,   "partial syncs");
+    public static final MetricId TIME_WITHOUT_REPLICA  = register(MILLIS,    HIGH, WHOLE_RUN,   "time without a synced replica");
+    public static final MetricId TIME_WITH_OPEN_SLOT   = register(MILLIS,    HIGH, WHOLE_RUN,   "time with an open slot");
+    public static final MetricId UNFINISHED_FULL_SYNCS = register(COUNT,     HIGH, WHOLE_RUN,   "unfinished full syncs");
+    public static final MetricId LONGEST_FULL_SYNC     = register(MILLIS,    HIGH, WHOLE_RUN,   "longest full sync");
+    public static final MetricId PEAK_REPLICATION_LAG  = register(MILLIS,    HIGH, WHOLE_RUN,   "peak replication lag");
+    public static final MetricId LONGEST_LOAD          = register(MILLIS,    HIGH, WHOLE_RUN,   "longest load");
+    public static final MetricId LONGEST_FORK          = register(MILLIS,    HIGH, WHOLE_RUN,   "longest fork");
+    public static final MetricId EMPTIED_SHARDS        = register(COUNT,     HIGH, WHOLE_RUN,   "shards that lost their declared data");
+    public static final MetricId PROBE_KILLS           = register(COUNT,     HIGH, WHOLE_RUN,   "kills by probes");
+    public static final MetricId GRACE_PERIOD_KILLS    = register(COUNT,     HIGH, WHOLE_RUN,   "kills after the grace period");
+    public static final MetricId CONTAINER_RESTARTS    = register(COUNT,     HIGH, WHOLE_RUN,   "container restarts");
+    public static final MetricId REFUSED_EVICTIONS     = register(COUNT,     HIGH, WHOLE_RUN,   "refused evictions");
+    public static final MetricId MOST_PODS_UNAVAILABLE = register(COUNT,     HIGH, WHOLE_RUN,   "most pods unavailable at once");
+    public static final MetricId ROLLING_UPDATE        = register(MILLIS,    HIGH, WHOLE_RUN,   "rolling update");
+    public static final MetricId DRAIN                 = register(MILLIS,    HIGH, WHOLE_RUN,   "drain");
 
     // Memory.
-    public static final MetricId PEAK_MEMORY =
-            register(MEGABYTES, HIGH, MEMORY_PEAK, "peak memory");
-    public static final MetricId PEAK_MEMORY_SHARE =
-            register(SHARE, HIGH, MEMORY_PEAK, "peak memory share");
-    public static final MetricId OOM_KILLS = register(COUNT, HIGH, WHOLE_RUN, "oom kills");
-    public static final MetricId MEMORY_NEED =
-            register(PERCENT, HIGH, WHOLE_RUN, "memory needed by killed nodes");
-    public static final MetricId RISING_MEMORY =
-            register(COUNT, HIGH, WHOLE_RUN, "nodes whose memory still rose");
+    public static final MetricId PEAK_MEMORY           = register(MEGABYTES, HIGH, MEMORY_PEAK, "peak memory");
+    public static final MetricId PEAK_MEMORY_SHARE     = register(SHARE,     HIGH, MEMORY_PEAK, "peak memory share");
+    public static final MetricId OOM_KILLS             = register(COUNT,     HIGH, WHOLE_RUN,   "oom kills");
+    public static final MetricId MEMORY_NEED           = register(PERCENT,   HIGH, WHOLE_RUN,   "memory needed by killed nodes");
+    public static final MetricId RISING_MEMORY         = register(COUNT,     HIGH, WHOLE_RUN,   "nodes whose memory still rose");
 
     // Capacity.
-    public static final MetricId RECOVERY_TIME = register(MILLIS, HIGH, WHOLE_RUN, "recovery time");
-    public static final MetricId RECOVERY_AT_HALF =
-            register(MILLIS, HIGH, WHOLE_RUN, "recovery time at half capacity");
-    public static final MetricId RECOVERY_AT_TWICE =
-            register(MILLIS, HIGH, WHOLE_RUN, "recovery time at twice the capacity");
-    public static final MetricId CAPACITY_MARGIN =
-            register(PERCENT, LOW, WHOLE_RUN, "capacity margin");
-    public static final MetricId SHARDS_DOWN =
-            register(COUNT, HIGH, WHOLE_RUN, "shards that stay down");
-    public static final MetricId BACKLOG_DURATION =
-            register(MILLIS, HIGH, REQUESTS, "backlog duration");
-    public static final MetricId PEAK_BACKLOG = register(COUNT, HIGH, REQUESTS, "peak backlog");
-    public static final MetricId USEFUL_SHARE = register(SHARE, LOW, REQUESTS, "useful share");
+    public static final MetricId RECOVERY_TIME         = register(MILLIS,    HIGH, WHOLE_RUN,   "recovery time");
+    public static final MetricId RECOVERY_AT_HALF      = register(MILLIS,    HIGH, WHOLE_RUN,   "recovery time at half capacity");
+    public static final MetricId RECOVERY_AT_TWICE     = register(MILLIS,    HIGH, WHOLE_RUN,   "recovery time at twice the capacity");
+    public static final MetricId CAPACITY_MARGIN       = register(PERCENT,   LOW,  WHOLE_RUN,   "capacity margin");
+    public static final MetricId SHARDS_DOWN           = register(COUNT,     HIGH, WHOLE_RUN,   "shards that stay down");
+    public static final MetricId BACKLOG_DURATION      = register(MILLIS,    HIGH, REQUESTS,    "backlog duration");
+    public static final MetricId PEAK_BACKLOG          = register(COUNT,     HIGH, REQUESTS,    "peak backlog");
+    public static final MetricId USEFUL_SHARE          = register(SHARE,     LOW,  REQUESTS,    "useful share");
 
     // Other invariants.
-    public static final MetricId LOST_ACCOUNT_SETS =
-            register(COUNT, HIGH, WHOLE_RUN, "counts of accounts that were lost altogether");
-    public static final MetricId VIEW_CONVERGENCE =
-            register(MILLIS, HIGH, WHOLE_RUN, "views agree after the last fault healed");
-    public static final MetricId SENTINEL_CONVERGENCE =
-            register(MILLIS, HIGH, WHOLE_RUN, "agreed after healing");
-    public static final MetricId LINEARIZABILITY_KEYS =
-            register(COUNT, LOW, WHOLE_RUN, "keys checked for linearizability");
-    public static final MetricId NONLINEARIZABLE_KEYS =
-            register(COUNT, HIGH, WHOLE_RUN, "keys not linearizable");
-    public static final MetricId COUNTER_REGRESSIONS =
-            register(COUNT, HIGH, WHOLE_RUN, "counters that ran backwards over a failover");
-    public static final MetricId FORGOTTEN_EPOCHS =
-            register(
-                    COUNT,
-                    HIGH,
-                    WHOLE_RUN,
-                    "current epochs that were only heard and forgotten in a crash");
-    public static final MetricId TILTS =
-            register(COUNT, HIGH, WHOLE_RUN, "times that a Sentinel went into TILT");
-    public static final MetricId SLOT_CONFLICTS =
-            register(COUNT, HIGH, WHOLE_RUN, "slots claimed twice under one epoch");
-    public static final MetricId CONCURRENT_RESYNCS =
-            register(COUNT, HIGH, WHOLE_RUN, "replicas that resynchronised at once");
-    public static final MetricId REDELIVERIES =
-            register(COUNT, HIGH, WHOLE_RUN, "messages delivered again over a failover");
+    public static final MetricId LOST_ACCOUNT_SETS     = register(COUNT,     HIGH, WHOLE_RUN,   "counts of accounts that were lost altogether");
+    public static final MetricId VIEW_CONVERGENCE      = register(MILLIS,    HIGH, WHOLE_RUN,   "views agree after the last fault healed");
+    public static final MetricId SENTINEL_CONVERGENCE  = register(MILLIS,    HIGH, WHOLE_RUN,   "agreed after healing");
+    public static final MetricId LINEARIZABILITY_KEYS  = register(COUNT,     LOW,  WHOLE_RUN,   "keys checked for linearizability");
+    public static final MetricId NONLINEARIZABLE_KEYS  = register(COUNT,     HIGH, WHOLE_RUN,   "keys not linearizable");
+    public static final MetricId COUNTER_REGRESSIONS   = register(COUNT,     HIGH, WHOLE_RUN,   "counters that ran backwards over a failover");
+    public static final MetricId FORGOTTEN_EPOCHS      = register(COUNT,     HIGH, WHOLE_RUN,   "current epochs that were only heard and forgotten in a crash");
+    public static final MetricId TILTS                 = register(COUNT,     HIGH, WHOLE_RUN,   "times that a Sentinel went into TILT");
+    public static final MetricId SLOT_CONFLICTS        = register(COUNT,     HIGH, WHOLE_RUN,   "slots claimed twice under one epoch");
+    public static final MetricId CONCURRENT_RESYNCS    = register(COUNT,     HIGH, WHOLE_RUN,   "replicas that resynchronised at once");
+    public static final MetricId REDELIVERIES          = register(COUNT,     HIGH, WHOLE_RUN,   "messages delivered again over a failover");
     // spotless:on
 
     public static final List<MetricId> REDIRECTS =
