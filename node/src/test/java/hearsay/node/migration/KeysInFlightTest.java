@@ -88,7 +88,8 @@ class KeysInFlightTest {
         writer.send("APPEND color dish");
         network.advance(100);
         assertThat(writer.take()).isEmpty();
-        network.advance(400);
+        // Redis 7.2 waits twice the timeout for a target that it cannot reach.
+        network.advance(700);
         assertThat(writer.take()).isEqualTo("(integer) 7");
     }
 
@@ -212,7 +213,7 @@ class KeysInFlightTest {
         assertThat(source.server().keyspaces().expiredKeys()).isZero();
         var reader = source.client();
         reader.send("GET color");
-        network.advance(1000);
+        network.advance(2000);
         assertThat(reader.take()).isEqualTo("(nil)");
         assertThat(source.server().keyspaces().expiredKeys()).isEqualTo(1);
     }
@@ -229,7 +230,7 @@ class KeysInFlightTest {
             source.call("CONFIG SET maxmemory 1");
             network.advance(200);
             assertThat(source.call("KEYS *")).as(policy).isEqualTo("1) \"color\"");
-            network.advance(1000);
+            network.advance(2000);
             assertThat(source.call("DBSIZE")).as(policy).isEqualTo("(integer) 0");
             network.heal(source, target);
         }
