@@ -214,7 +214,7 @@ final class NewerCommandsGenerator implements Generator {
                 new KnownDifference(
                         "Valkey 9.1 embeds strings in up to 128 bytes, not 64",
                         (args, actual, expected) ->
-                                version.equals("valkey-9.1")
+                                version() == ServerVersion.VALKEY_9_1_0
                                         && args[0].equalsIgnoreCase("OBJECT")
                                         && actual.contains("raw")
                                         && expected.contains("embstr")),
