@@ -79,7 +79,7 @@ public final class AotWorkloads {
     /// The many seeds are for those.
     private static void runSimulator() throws IOException {
         require("sim", "kill-master");
-        require("sim", "kill-master", "--seeds=12");
+        require("sim", "kill-master", "--seeds=12", "--set=timeout=2s");
         Path nodes = Files.createTempFile("hearsay-training", ".txt");
         try {
             Files.writeString(nodes, CLUSTER_NODES);
