@@ -109,7 +109,10 @@ class EveryCheckFailsIT {
                 seconds <= (isReal ? 12 : 3) && !actual.equals(expected);
                 seconds *= 2) {
             String times =
-                    "about = test, settles = %ss, parameters { crash = %ss, soon = %ss, late = %ss }\n"
+                    """
+                    about = test, settles = %ss, parameters { crash = %ss, soon = %ss, late = %ss }
+                    world { node-timeout = 2s, redis-conf.repl-diskless-sync-delay = 0 }
+                    """
                             .formatted(isReal ? 90 : 30, seconds, seconds + 1, isReal ? 90 : 15);
             Scenario scenario = ScenarioFile.read(times + text, "test.conf", new TreeMap<>());
             if (isReal)
