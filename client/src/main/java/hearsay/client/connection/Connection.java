@@ -73,8 +73,9 @@ public final class Connection implements AutoCloseable {
         var pipeline = new RequestPipeline(endpoint, settings, ports.loop(), listener);
         var connection = new Connection(endpoint, settings, ports.loop(), pipeline);
         var opened = new CompletableFuture<Connection>();
-        pipeline.whenConnected()
-                .whenComplete((_, failure) -> {
+        Stages.onCompletion(
+                pipeline.whenConnected(),
+                (_, failure) -> {
                     if (failure == null) connection.handshake(opened);
                     else opened.completeExceptionally(failure);
                 });

@@ -6,6 +6,7 @@ import hearsay.client.connection.ConnectionFailure;
 import hearsay.client.connection.Endpoint;
 import hearsay.client.connection.Loop;
 import hearsay.client.connection.Reply;
+import hearsay.client.connection.Stages;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
@@ -177,9 +178,9 @@ class RoutedRequest extends IntrusiveList.Link<RoutedRequest> implements Answer 
             send(readyConnection, asking);
             return;
         }
-        connections
-                .to(to)
-                .whenComplete((opened, failure) -> {
+        Stages.onCompletion(
+                connections.to(to),
+                (opened, failure) -> {
                     if (finished) {
                         if (opened != null) connections.release(opened);
                         return;

@@ -4,6 +4,7 @@ import hearsay.client.connection.Connection;
 import hearsay.client.connection.ConnectionSettings;
 import hearsay.client.connection.Endpoint;
 import hearsay.client.connection.Ports;
+import hearsay.client.connection.Stages;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,8 +80,9 @@ final class SharedConnections implements ConnectionSource {
     private ConnectWaiters open(Endpoint endpoint) {
         var pendingConnect = new ConnectWaiters();
         opening.put(endpoint, pendingConnect);
-        connect(endpoint)
-                .whenComplete((connection, failure) -> {
+        Stages.onCompletion(
+                connect(endpoint),
+                (connection, failure) -> {
                     opening.remove(endpoint);
                     if (connection != null) addConnected(endpoint, connection);
                     pendingConnect.completeAll(connection, failure);

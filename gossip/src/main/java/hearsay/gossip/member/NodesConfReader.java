@@ -9,10 +9,12 @@ import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.Slot;
 import hearsay.gossip.model.SlotSet;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.StringTokenizer;
 import org.jspecify.annotations.Nullable;
 
 /// Parses nodes.conf of Redis 7.2 or older, in which newer fields may be missing. Errors state the
@@ -46,8 +48,8 @@ final class NodesConfReader {
                 addEntry(cached);
                 continue;
             }
-            var fields = content.strip().split("\\s+");
-            if (fields[0].isEmpty()) continue;
+            var fields = words(content);
+            if (fields.length == 0) continue;
             if (fields[0].equalsIgnoreCase("vars")) {
                 readVars(fields);
             } else {
@@ -59,6 +61,14 @@ final class NodesConfReader {
         if (myself == null) throw corruptFileError("one node must be flagged as \"myself\"");
         checkShards();
         return new NodesConf(List.copyOf(entries.values()), currentEpoch, lastVoteEpoch);
+    }
+
+    /// Splits a line without a regular expression, which took half the time of reading it.
+    private static String[] words(String line) {
+        var tokenizer = new StringTokenizer(line.strip());
+        var words = new String[tokenizer.countTokens()];
+        Arrays.setAll(words, _ -> tokenizer.nextToken());
+        return words;
     }
 
     private void readVars(String[] fields) throws CorruptFileException {

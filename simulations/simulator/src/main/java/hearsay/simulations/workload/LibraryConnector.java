@@ -8,6 +8,7 @@ import hearsay.client.connection.ConnectionSettings;
 import hearsay.client.connection.Endpoint;
 import hearsay.client.connection.Ports;
 import hearsay.client.connection.Reply;
+import hearsay.client.connection.Stages;
 import hearsay.simulations.check.RequestFailure;
 import java.time.Duration;
 import java.util.Objects;
@@ -175,10 +176,12 @@ record LibraryConnector(
 
     private <T> void whenDone(
             CompletionStage<T> stage, Consumer<T> onResult, Consumer<ConnectionFailure> onFailed) {
-        stage.whenComplete((result, failure) -> {
-            if (result != null) onResult.accept(result);
-            else onFailed.accept(unwrap(Objects.requireNonNull(failure)));
-        });
+        Stages.onCompletion(
+                stage,
+                (result, failure) -> {
+                    if (result != null) onResult.accept(result);
+                    else onFailed.accept(unwrap(Objects.requireNonNull(failure)));
+                });
     }
 
     private static ConnectionFailure unwrap(Throwable failure) {

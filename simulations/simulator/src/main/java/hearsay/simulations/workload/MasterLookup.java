@@ -5,6 +5,7 @@ import hearsay.client.connection.ConnectionFailure;
 import hearsay.client.connection.ConnectionSettings;
 import hearsay.client.connection.Endpoint;
 import hearsay.client.connection.Reply;
+import hearsay.client.connection.Stages;
 import hearsay.client.routing.SlotMap;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -184,8 +185,9 @@ final class MasterLookup {
 
     private void askNext(int remaining) {
         Endpoint source = sources.getFirst();
-        (isCluster() ? askNode(source) : askSentinel(source))
-                .whenComplete((result, _) -> {
+        Stages.onCompletion(
+                isCluster() ? askNode(source) : askSentinel(source),
+                (result, _) -> {
                     if (context.isClosed()) return;
                     boolean isFound = Boolean.TRUE.equals(result);
                     if (!isFound) sources.add(sources.removeFirst());
