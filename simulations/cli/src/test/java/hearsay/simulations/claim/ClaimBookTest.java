@@ -23,9 +23,17 @@ class ClaimBookTest {
         }
         expected.removeIf(String::isEmpty);
 
-        assertThat(Files.readString(ClaimBook.PAGE))
-                .as("regenerate it with the command in CONTRIBUTING.md, under Documentation")
-                .doesNotContain(ClaimOutcome.NOT_MEASURED, "Unexpected verdict", "Inconclusive")
-                .containsSubsequence(expected);
+        String book = Files.readString(ClaimBook.PAGE);
+        String advice = "regenerate it with the command in CONTRIBUTING.md, under Documentation";
+        assertThat(book)
+                .as(advice)
+                .doesNotContain(ClaimOutcome.NOT_MEASURED, "Unexpected verdict", "Inconclusive");
+        // AssertJ's containsSubsequence takes seconds for a text of this size.
+        int end = 0;
+        for (String text : expected) {
+            int start = book.indexOf(text, end);
+            assertThat(start).as("the book lacks '%s'; %s", text, advice).isNotNegative();
+            end = start + text.length();
+        }
     }
 }
