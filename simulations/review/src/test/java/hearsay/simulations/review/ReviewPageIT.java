@@ -49,9 +49,8 @@ class ReviewPageIT {
             throws Exception {
         Path page = directory.resolve("review.html");
         Path nodes =
-                Files.writeString(directory.resolve("nodes"), ManifestReviewTest.read("nodes.txt"));
-        Path pods =
-                Files.writeString(directory.resolve("pods"), ManifestReviewTest.read("pods.txt"));
+                Files.writeString(directory.resolve("nodes"), ManifestReviewIT.read("nodes.txt"));
+        Path pods = Files.writeString(directory.resolve("pods"), ManifestReviewIT.read("pods.txt"));
         CommandLines.of(new ReviewCommand())
                 .setOut(new PrintWriter(new StringWriter()))
                 .execute(

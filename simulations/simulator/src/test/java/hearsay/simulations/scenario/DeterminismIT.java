@@ -3,23 +3,49 @@ package hearsay.simulations.scenario;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.world.ProcessBehavior;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Soak;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// Compares run hashes with those of a second JVM, which has different identity hashes and
+/// Compares run hashes, also with those of a second JVM, which has different identity hashes and
 /// addresses. That JVM runs the scenarios in reverse order, which exposes state that leaks from one
 /// run to the next.
 @ComputeOnly
+@DisplayName("The seed determines the whole history")
 class DeterminismIT {
+
+    /// Scenarios that together cover the cluster, Sentinel, disks, resharding and worker threads.
+    private static final List<String> SAMPLE_SCENARIOS =
+            List.of("kill-master", "sentinel-failover", "aof-everysec-crash", "reshard", "lock");
+
+    @Test
+    void different_seeds_give_different_hashes() {
+        var scenario = ScenarioCatalogue.scenario("kill-master");
+        assertThat(ScenarioRun.of(scenario, 1).hashText())
+                .isNotEqualTo(ScenarioRun.of(scenario, 2).hashText());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kill-master", "pause-master", "aof-everysec-crash", "reshard"})
+    void history_is_the_same_through_akkas_mailbox_as_through_the_bypass(String name) {
+        var scenario = ScenarioCatalogue.scenario(name);
+        assertThat(
+                        ScenarioRun.of(scenario, 1, ProcessBehavior.DEFAULT.withAkkaMailbox())
+                                .hashText())
+                .isEqualTo(ScenarioRun.of(scenario, 1).hashText());
+    }
 
     @Test
     void hash_does_not_depend_on_run_order() {
-        var scenarios = DeterminismTest.SAMPLE_SCENARIOS;
+        var scenarios = SAMPLE_SCENARIOS;
         var first = ScenarioHashes.of(scenarios, 1);
 
         assertThat(ScenarioHashes.of(scenarios.reversed(), 1).reversed()).isEqualTo(first);
@@ -27,7 +53,7 @@ class DeterminismIT {
 
     @Test
     void sample_scenarios_have_the_same_hashes_in_another_jvm() throws Exception {
-        assertSameInAnotherJvm(DeterminismTest.SAMPLE_SCENARIOS, 1);
+        assertSameInAnotherJvm(SAMPLE_SCENARIOS, 1);
     }
 
     /// `-Dhearsay.determinism.seeds=5` runs more seeds.

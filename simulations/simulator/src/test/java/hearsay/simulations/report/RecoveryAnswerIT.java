@@ -16,13 +16,15 @@ import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.tiers.ComputeOnly;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class RecoveryAnswerTest {
+@ComputeOnly
+class RecoveryAnswerIT {
     private static final String SCENARIO =
             """
             about = test, lasts = 18s, settles = 1s

@@ -11,6 +11,7 @@ import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.syntax.InvalidScenarioException;
+import hearsay.tiers.ComputeOnly;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -18,7 +19,8 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-class SecondRunsTest {
+@ComputeOnly
+class SecondRunsIT {
     /// A master keeps one of its two replicas, so that requiring one changes nothing.
     private static final String CUT_OFF_PAIR =
             """

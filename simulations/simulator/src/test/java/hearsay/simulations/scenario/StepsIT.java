@@ -10,6 +10,7 @@ import hearsay.simulations.step.KnownFailure;
 import hearsay.simulations.step.ReleaseRanges;
 import hearsay.simulations.step.Step;
 import hearsay.simulations.syntax.InvalidScenarioException;
+import hearsay.tiers.ComputeOnly;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -18,7 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class StepsTest {
+@ComputeOnly
+class StepsIT {
 
     private static Scenario read(String steps) {
         return QuickScenario.read(

@@ -1,8 +1,10 @@
 package hearsay.simulations.contract;
 
 import hearsay.simulations.scenario.Scenario;
+import hearsay.tiers.ComputeOnly;
 
-final class SimulatedFaultsTest extends SimulatedFaults {
+@ComputeOnly
+final class SimulatedFaultsIT extends SimulatedFaults {
 
     @Override
     Scenario withServers(Scenario onModel) {

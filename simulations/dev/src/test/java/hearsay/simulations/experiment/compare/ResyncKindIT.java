@@ -6,6 +6,7 @@ import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.tiers.ComputeOnly;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,7 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A replica partitioned from its master, in virtual time")
-class ResyncKindTest {
+@ComputeOnly
+class ResyncKindIT {
 
     /// The write rate is 130 kB per second, and the replica times out after 3 s.
     @ParameterizedTest(name = "for {0} with a backlog of {1}: {2}")

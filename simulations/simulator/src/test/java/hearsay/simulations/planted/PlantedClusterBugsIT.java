@@ -7,6 +7,7 @@ import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.world.ProcessBehavior;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Randomized;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("A bug planted in the protocol")
 @Randomized
-class PlantedClusterBugsTest {
+@ComputeOnly
+class PlantedClusterBugsIT {
 
     /// Number of seeds within which the invariant must be violated.
     private static final int MAX_SEEDS = 5;

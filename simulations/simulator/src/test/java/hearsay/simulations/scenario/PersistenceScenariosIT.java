@@ -6,6 +6,7 @@ import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Randomized;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("Data on disk after a power cut")
 @Randomized
-class PersistenceScenariosTest {
+@ComputeOnly
+class PersistenceScenariosIT {
 
     private static final int SEED_COUNT = Integer.getInteger("hearsay.seeds", 4);
 

@@ -16,6 +16,7 @@ import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.timeline.TimelineText;
+import hearsay.tiers.ComputeOnly;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,7 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The summary answer of a run")
-class OutcomeReportTest {
+@ComputeOnly
+class OutcomeReportIT {
 
     private static final long SECOND_NANOS = 1_000_000_000;
     private static final String CLIENTS_DESCRIPTION =
@@ -444,7 +446,7 @@ class OutcomeReportTest {
     }
 
     private static List<String> describe(List<RunSummary> runs) {
-        return OutcomeReport.findings(runs, runs.stream().map(OutcomeReportTest::rowOf).toList())
+        return OutcomeReport.findings(runs, runs.stream().map(OutcomeReportIT::rowOf).toList())
                 .main();
     }
 

@@ -7,6 +7,7 @@ import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.world.ProcessBehavior;
+import hearsay.tiers.ComputeOnly;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -16,7 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("A bug planted between a node and its disk")
-class PlantedDiskBugsTest {
+@ComputeOnly
+class PlantedDiskBugsIT {
 
     /// Number of seeds within which the invariant must be violated.
     private static final int MAX_SEEDS = 50;

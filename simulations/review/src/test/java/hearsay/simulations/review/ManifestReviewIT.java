@@ -19,6 +19,7 @@ import hearsay.simulations.review.manifest.Assumptions;
 import hearsay.simulations.review.manifest.ManifestReader;
 import hearsay.simulations.review.manifest.Manifests;
 import hearsay.simulations.world.DataRates;
+import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -37,7 +38,8 @@ import org.yaml.snakeyaml.Yaml;
 
 /// Reviews `manifests/redis.yaml`, which is safe, with one change at a time. In the tables, `~`
 /// stands for a line break.
-class ManifestReviewTest {
+@ComputeOnly
+class ManifestReviewIT {
 
     private static final String RATES =
             "--rates=fork=20gb,snapshot=100mb,transfer=100mb,load=100mb,free=1gb";
@@ -643,7 +645,7 @@ class ManifestReviewTest {
     }
 
     static String read(String name) throws IOException {
-        try (var in = ManifestReviewTest.class.getResourceAsStream("/manifests/" + name)) {
+        try (var in = ManifestReviewIT.class.getResourceAsStream("/manifests/" + name)) {
             return new String(in.readAllBytes(), UTF_8);
         }
     }

@@ -3,6 +3,7 @@ package hearsay.simulations.review;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.launch.CommandLines;
+import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,7 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// The review says "safe" only about directives, fields and objects that it has understood. Each
 /// case changes `manifests/redis.yaml`; in the tables, `¶` stands for a line break.
-class UnderstoodManifestTest {
+@ComputeOnly
+class UnderstoodManifestIT {
 
     /// The one doubt that remains for sound manifests without their servers.
     private static final String ONLY_SERVERS_MISSING =
@@ -179,8 +181,8 @@ class UnderstoodManifestTest {
 
         Result result =
                 execute(
-                        write("nodes", ManifestReviewTest.read("nodes.txt")),
-                        "--places=" + write("pods", ManifestReviewTest.read("pods.txt")),
+                        write("nodes", ManifestReviewIT.read("nodes.txt")),
+                        "--places=" + write("pods", ManifestReviewIT.read("pods.txt")),
                         write(
                                 "redis.yaml",
                                 valkey("nosave failover\n    rename-command KEYS s3cret")),
@@ -306,7 +308,7 @@ class UnderstoodManifestTest {
     }
 
     private static String change(String original, String replacement) throws IOException {
-        String yaml = ManifestReviewTest.read("redis.yaml");
+        String yaml = ManifestReviewIT.read("redis.yaml");
         assertThat(yaml).contains(original.replace('¶', '\n'));
         return yaml.replace(original.replace('¶', '\n'), replacement.replace('¶', '\n'));
     }
