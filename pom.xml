@@ -728,6 +728,7 @@
                 <hearsay.gossip.seeds>400</hearsay.gossip.seeds>
                 <hearsay.chaos.seeds>50</hearsay.chaos.seeds>
                 <hearsay.seeds>10</hearsay.seeds>
+                <hearsay.draw.scale>2</hearsay.draw.scale>
                 <hearsay.deployments>1-48</hearsay.deployments>
                 <hearsay.watched.seeds>10</hearsay.watched.seeds>
               </systemPropertyVariables>

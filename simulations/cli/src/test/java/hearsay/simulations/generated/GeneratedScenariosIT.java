@@ -3,6 +3,7 @@ package hearsay.simulations.generated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.tiers.ComputeOnly;
+import hearsay.tiers.Randomized;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,10 +15,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Examines drawn scenarios with all oracles. CONTRIBUTING.md explains the properties.
 @ComputeOnly
+@Randomized
 @Timeout(7200)
 class GeneratedScenariosIT {
 
-    private static final String FIXED_SEEDS = "1..200";
+    private static final int SCALE = Integer.getInteger("hearsay.draw.scale", 1);
+    private static final String FIXED_SEEDS = "1.." + 100 * SCALE;
 
     @Test
     void no_oracle_contradicts_an_answer(@TempDir Path directory) {

@@ -10,6 +10,7 @@ import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.runner.Variant;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.tiers.ComputeOnly;
+import hearsay.tiers.Randomized;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,8 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Follows the advice for drawn scenarios with ten seeds that it has not seen.
 @ComputeOnly
+@Randomized
 @Timeout(1200)
 class RemedyDrawIT {
+    private static final int SCALE = Integer.getInteger("hearsay.draw.scale", 1);
     private static final SeedRange OTHER_SEEDS = SeedRange.of(1_000_001, 10);
 
     @Test
@@ -33,7 +36,9 @@ class RemedyDrawIT {
         int scenarioCount = 0;
         int remedyCount = 0;
         List<String> failures = new ArrayList<>();
-        for (long seed = Long.getLong("hearsay.draw.first", 1); scenarioCount < 30; seed++) {
+        for (long seed = Long.getLong("hearsay.draw.first", 1);
+                scenarioCount < 15 * SCALE;
+                seed++) {
             Draft draft = new Generator(seed).next();
             if (draft.has("^steps|like|places|limits")) continue;
             List<JSONObject> remedies = remediesFor(draft, cli);

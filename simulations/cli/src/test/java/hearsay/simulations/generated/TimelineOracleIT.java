@@ -12,6 +12,7 @@ import hearsay.simulations.timeline.Timeline;
 import hearsay.simulations.timeline.TimelineText;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
+import hearsay.tiers.Randomized;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +29,10 @@ import org.junit.jupiter.api.io.TempDir;
 /// Asks the nodes of drawn scenarios for their state at drawn moments, and compares their replies
 /// with the timeline.
 @ComputeOnly
+@Randomized
 @Timeout(1200)
 class TimelineOracleIT {
+    private static final int SCALE = Integer.getInteger("hearsay.draw.scale", 1);
     private static final int MOMENTS = 4;
     private static final List<String> QUESTIONS =
             List.of("ROLE", "INFO replication", "CLUSTER INFO", "CLUSTER NODES");
@@ -49,14 +52,14 @@ class TimelineOracleIT {
 
     @Test
     void timeline_agrees_with_the_model(@TempDir Path directory) {
-        compare(new Cli(directory), 200);
+        compare(new Cli(directory), 100 * SCALE);
     }
 
     @Test
     void timeline_agrees_with_a_real_server(@TempDir Path directory) {
         compare(
                 new Cli(directory),
-                40,
+                20 * SCALE,
                 "--server",
                 ExternalTools.requireServer("redis-7.2").toString());
     }
@@ -64,7 +67,7 @@ class TimelineOracleIT {
     @Test
     void each_change_is_printed_or_counted() {
         int done = 0;
-        for (long seed = 1; done < 100; seed++) {
+        for (long seed = 1; done < 50 * SCALE; seed++) {
             Draft draft = new Generator(seed).next();
             if (draft.has("like|places")) continue;
             try {

@@ -25,7 +25,11 @@ class ExperimentPropertiesIT {
     @TempDir Path directory;
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, 4L * Integer.getInteger("hearsay.seeds", 1));
+        return LongStream.rangeClosed(
+                1,
+                2L
+                        * Integer.getInteger("hearsay.draw.scale", 1)
+                        * Integer.getInteger("hearsay.seeds", 1));
     }
 
     private static String pick(SplittableRandom random, String... choices) {
