@@ -20,7 +20,7 @@ public final class ClaimCatalogue {
 
     private static final String DIRECTORY = "/claims";
     private static final String SUFFIX = ".conf";
-    private static final int EXIT_UNKNOWN_CLAIM = 2;
+    
     private static final int MAX_SUGGESTIONS = 3;
 
     private ClaimCatalogue() {}
@@ -49,8 +49,7 @@ public final class ClaimCatalogue {
         List<String> ids = ids();
         if (ids.contains(id)) return claim(id);
         throw new CommandFailedException(
-                EXIT_UNKNOWN_CLAIM,
-                "There is no claim '%s'. The closest matches:%n%s"
+                CommandFailedException.USAGE, "There is no claim '%s'. The closest matches:%n%s"
                         .formatted(
                                 idOrFile,
                                 findClosest(idOrFile).stream()
@@ -104,7 +103,7 @@ public final class ClaimCatalogue {
             return ClaimParser.parse(TextFileReader.readHocon(file), file.toString());
         } catch (InputException e) {
             throw new CommandFailedException(
-                    EXIT_UNKNOWN_CLAIM, "Cannot read the claim " + e.getMessage());
+                    CommandFailedException.INVALID_FILE, "Cannot read the claim " + e.getMessage());
         }
     }
 }

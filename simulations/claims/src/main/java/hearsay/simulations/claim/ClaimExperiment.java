@@ -142,7 +142,7 @@ final class ClaimExperiment {
                             RunResult run = ScenarioRun.of(scenario, runSeed);
                             if (runSeed == startSeed) recordFirstRun(run);
                             SeedResult result = SeedResult.of(run);
-                            if (result.isInconclusive()) inconclusive.add(runSeed);
+                            if (result.hasGap()) inconclusive.add(runSeed);
                             runs.put(
                                     runSeed,
                                     RunMetrics.of(run, result.readings(), claim.collectors()));

@@ -77,10 +77,8 @@ final class ClaimParser {
             throw error(
                     0, "a claim file must be named after its chapter and a number, as in R10.conf");
         try {
-            var hocon = new HoconReader();
-            Config root = hocon.parse(OldWords.renameIncludes(text), fileName);
-            hocon.warnings()
-                    .forEach(each -> System.err.println(Kind.MISSING_INCLUDE.of(each).describe()));
+            Config root = new HoconReader().parse(OldWords.renameIncludes(text), fileName);
+            
             Config claim = replaceAliases(root.getConfig("claim"));
             Set<String> knownKeys = new TreeSet<>(CLAIM_KEYS);
             knownKeys.addAll(TRIAL_KEYS);

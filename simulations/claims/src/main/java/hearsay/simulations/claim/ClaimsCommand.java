@@ -1,5 +1,8 @@
 package hearsay.simulations.claim;
 
+import java.util.Collections;
+import java.util.EnumSet;
+import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonObject;
@@ -45,8 +48,10 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:every claim had its expected verdict",
-            "1:a claim did not, uses an unknown metric, or needs a program that is not installed",
-            "2:there is no such claim, or the command line is invalid"
+            "1:a claim did not",
+            "2:there is no such claim, or the command line is invalid",
+            "4:a claim is undecided, uses an unknown metric, or needs a program that is not installed",
+            "64:a claim file is invalid"
         },
         footer = {
             "",
@@ -58,7 +63,7 @@ import picocli.CommandLine.Spec;
         })
 public final class ClaimsCommand implements Callable<Integer> {
 
-    private static final int EXIT_UNEXPECTED = 1;
+    
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -139,7 +144,7 @@ public final class ClaimsCommand implements Callable<Integer> {
             throws IOException, InterruptedException {
         List<ClaimOutcome> outcomes = new ArrayList<>();
         Map<String, String> skipReasons = new LinkedHashMap<>();
-        boolean allAsExpected = true;
+        var results = EnumSet.of(Outcome.PASSED);
         String generator = RunData.generatorInfo();
         if (!servers.names().isEmpty()) {
             String names = ServerPlan.describe(servers.programs());
@@ -155,7 +160,7 @@ public final class ClaimsCommand implements Callable<Integer> {
                                 .run();
                 outcomes.add(outcome);
                 JsonReport.add(out, "claims", toJson(outcome));
-                allAsExpected &= outcome.isAsExpected();
+                results.add(judge(outcome));
                 progress.close();
                 if (all) out.println(claim.id() + "  " + OutcomeFormatter.verdictSentence(outcome));
                 else out.println(OutcomeFormatter.of(outcome));
@@ -163,7 +168,8 @@ public final class ClaimsCommand implements Callable<Integer> {
                 if (!all && !violated.isEmpty())
                     out.println("Violated in these runs: " + String.join(", ", violated) + ".");
             } catch (CommandFailedException e) {
-                skipReasons.put(claim.id(), e.text());
+                results.add(Outcome.UNDECIDED);
+ skipReasons.put(claim.id(), e.text());
                 JsonReport.add(out, "claims", toJson(claim).put("skipped", e.text()));
                 out.println(claim.id() + "  " + e.text());
             }
@@ -171,7 +177,12 @@ public final class ClaimsCommand implements Callable<Integer> {
         }
         if (report.isRequested())
             report.write("claims", ClaimsReport.of(claims, outcomes, skipReasons, generator), out);
-        return allAsExpected && skipReasons.isEmpty() ? 0 : EXIT_UNEXPECTED;
+        return Collections.max(results).exitCode();
+    }
+
+    private static Outcome judge(ClaimOutcome outcome) {
+        if (outcome.isAsExpected()) return Outcome.PASSED;
+        return outcome.gaps().isEmpty() && outcome.isDecided() ? Outcome.VIOLATED : Outcome.UNDECIDED;
     }
 
     private static JsonObject toJson(Claim claim) {
@@ -184,7 +195,7 @@ public final class ClaimsCommand implements Callable<Integer> {
     private static JsonObject toJson(ClaimOutcome outcome) {
         return toJson(outcome.claim())
                 .put("verdict", outcome.isDecided() ? outcome.verdict() : null)
-                .put("inconclusiveBecause", outcome.gaps())
+                .put("undecidedBecause", outcome.gaps())
                 .put("result", outcome.verdictOfRuns().toJson())
                 .put("asExpected", outcome.isAsExpected())
                 .put("answer", outcome.answer());

@@ -41,8 +41,8 @@ final class OutcomeFormatter {
 
     /// Returns the verdict as a sentence, such as `That holds.`
     static String verdictSentence(ClaimOutcome outcome) {
-        if (!outcome.gaps().isEmpty()) return "Inconclusive: " + String.join(" ", outcome.gaps());
-        if (!outcome.isDecided()) return "Inconclusive: no run of a trial measured its metric.";
+        if (!outcome.gaps().isEmpty()) return "Undecided: " + String.join(" ", outcome.gaps());
+        if (!outcome.isDecided()) return "Undecided: no run of a trial measured its metric.";
         if (outcome.isAsExpected())
             return outcome.verdict() == ClaimVerdict.WRONG
                     ? "That is wrong."

@@ -122,12 +122,12 @@ class ClaimCatalogueTest {
     }
 
     @Test
-    void unmeasured_duration_is_inconclusive() {
+    void unmeasured_duration_is_undecided() {
         ClaimOutcome outcome = outcome("failover < 5000", NO_METRICS);
 
         assertThat(outcome.isAsExpected()).isFalse();
         assertThat(OutcomeFormatter.of(outcome))
-                .contains("Inconclusive", ClaimOutcome.NOT_MEASURED);
+                .contains("Undecided", ClaimOutcome.NOT_MEASURED);
     }
 
     @Test

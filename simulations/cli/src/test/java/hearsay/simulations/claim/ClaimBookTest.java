@@ -27,7 +27,7 @@ class ClaimBookTest {
         String advice = "regenerate it with the command in CONTRIBUTING.md, under Documentation";
         assertThat(book)
                 .as(advice)
-                .doesNotContain(ClaimOutcome.NOT_MEASURED, "Unexpected verdict", "Inconclusive");
+                .doesNotContain(ClaimOutcome.NOT_MEASURED, "Unexpected verdict", "Undecided");
         // AssertJ's containsSubsequence takes seconds for a text of this size.
         int end = 0;
         for (String text : expected) {

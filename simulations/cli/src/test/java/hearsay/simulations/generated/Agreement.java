@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 final class Agreement {
 
     private static final Map<String, Integer> EXIT_CODES =
-            Map.of(Answer.MET, 0, Answer.EXCEEDED, 1, Answer.UNDECIDED, 2, "inconclusive", 4);
+            Map.of(Answer.MET, 0, Answer.EXCEEDED, 1, Answer.UNDECIDED, 4);
     private static final Map<String, String> LIMIT_WORDS =
             Map.of(Answer.MET, "met", Answer.EXCEEDED, "EXCEEDED", Answer.UNDECIDED, "undecided");
 
@@ -18,7 +18,7 @@ final class Agreement {
     private static final List<List<String>> ASCENDING =
             List.of(
                     List.of("latency median", "latency p99", "latency longest"),
-                    List.of("failover", "longest failover"),
+                    List.of("first failover", "failover"),
                     List.of("failover", "time to first write"),
                     List.of("needless failovers", "failovers"),
                     List.of("unfinished full syncs", "full syncs"),

@@ -63,8 +63,14 @@ record Answer(int exitCode, JSONObject json, String text, List<Rung> limits) {
         return objects(result(), "faults").stream().allMatch(fault -> fault.optLong("hits") > 0);
     }
 
-    boolean isInconclusive() {
-        return !result().getJSONArray("inconclusiveBecause").isEmpty();
+    boolean hasGap() {
+        return objects(result(), "doubts").stream()
+                .anyMatch(doubt -> doubt.getString("kind").matches("no-result|missing-(fault|load)|rejected-command|unexercised-invariant|unused-rules"));
+    }
+
+    /// Returns the duration of the first failover, which only a run with several reports by itself.
+    double firstFailover() {
+        return Double.isNaN(figure("first failover")) ? figure("failover") : figure("first failover");
     }
 
     List<String> violatedInvariants() {

@@ -14,7 +14,7 @@ final class Cli {
     /// A command makes second runs only if it has this option.
     static final String SECOND_RUNS = "--second-runs";
 
-    private static final int USAGE_ERROR = 64;
+    private static final int INVALID_FILE = 64;
 
     /// Hearsay has refused a scenario as invalid.
     static final class RefusedException extends RuntimeException {
@@ -67,7 +67,7 @@ final class Cli {
     Answer ask(Draft draft, List<Rung> limits, String... options) {
         var quoted = limits.stream().map(limit -> "\"" + limit + "\"").toList();
         JsonResult result = execute(draft + "\nlimits = " + quoted, options);
-        if (result.exitCode() >= USAGE_ERROR) throw toException(result);
+        if (result.json().has("error")) throw toException(result);
         return new Answer(result.exitCode(), result.json(), result.errors(), limits);
     }
 
@@ -91,7 +91,7 @@ final class Cli {
     }
 
     private static RuntimeException toException(JsonResult result) {
-        return result.exitCode() == USAGE_ERROR
+        return result.exitCode() == INVALID_FILE
                 ? new RefusedException(result.errors())
                 : new IllegalStateException(result.errors());
     }

@@ -100,7 +100,7 @@ final class EventRecount {
                                 call.isWrite()
                                         && call.node().equals(crash.node())
                                         && Math.abs(call.end() - crash.time()) < 0.3);
-        double figure = run.answer().figure("failover");
+        double figure = run.answer().firstFailover();
         if (wasServing && millis > 1900 && Math.abs(figure - millis) > 500)
             findings.report("wrong value of failover", figure + ", but the oracle has " + millis);
     }
@@ -113,7 +113,7 @@ final class EventRecount {
                 || crashes.size() != 1
                 || run.promotions().size() != 1) return;
         double millis = 1000 * (run.promotions().getFirst().time() - crashes.getFirst().time());
-        double figure = run.answer().figure("failover");
+        double figure = run.answer().firstFailover();
         if (millis > 0 && Double.isFinite(figure) && figure > millis + 1500)
             findings.report("wrong start of failover", figure + ", but the oracle has " + millis);
     }

@@ -38,11 +38,11 @@ class GeneratedScenariosIT {
 
         assertThat(draw.failures().stream().filter(failure -> !failure.isKnown())).isEmpty();
         if (seeds.equals(FIXED_SEEDS))
-            assertThat(draw.warnings().percent()).as("%s", draw.warnings()).isLessThanOrEqualTo(20);
+            assertThat(draw.warnings().percent()).as("%s", draw.warnings()).isLessThanOrEqualTo(10);
     }
 
     /// Parses a list of seeds and ranges, such as `7,100..199`.
-    private static long[] parse(String seeds) {
+    static long[] parse(String seeds) {
         return Stream.of(seeds.split(","))
                 .map(range -> range.split("\\.\\."))
                 .flatMapToLong(ends ->

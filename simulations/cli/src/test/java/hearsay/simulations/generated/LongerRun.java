@@ -9,7 +9,7 @@ final class LongerRun {
     private static final int EXTRA_SECONDS = 70;
     private static final String LAG = "peak replication lag";
 
-    static final String METRICS = LAG + "|failover|longest failover";
+    static final String METRICS = LAG + "|failover|first failover";
 
     private LongerRun() {}
 
@@ -29,7 +29,7 @@ final class LongerRun {
                             .mapToDouble(Event::time)
                             .min()
                             .orElse(longer.end());
-            for (String metric : List.of("failover", "longest failover"))
+            for (String metric : List.of("failover", "first failover"))
                 findings.addEstimate(Range.atLeast(metric, 1000 * (promoted - run.end())));
         }
         return findings;

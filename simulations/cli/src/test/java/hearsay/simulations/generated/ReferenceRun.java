@@ -35,7 +35,7 @@ final class ReferenceRun {
 
     /// Matches the entries under which the probe would change the harm, or meet other faults.
     private static final String DEPENDS_ON_LOAD =
-            "capacity|maxclients|bandwidth = .*bytes|slow-(disk|reply)|disk.sync|times = 3|skip =|paired-faults = off";
+            "capacity|maxclients|bandwidth = .*bytes|slow-(disk|reply)|disk.sync|times = 3|skip =";
 
     private ReferenceRun() {}
 

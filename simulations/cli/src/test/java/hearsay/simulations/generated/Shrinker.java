@@ -10,7 +10,7 @@ final class Shrinker {
 
     /// Matches the keys whose defaults would make a scenario larger, or of another topology.
     private static final String KEPT =
-            "lasts|paired-faults|workload.(kind|rate|clients|keys)|world.(masters|standalone|.*down-after|sentinels.(count|failover-timeout)|.*sync-delay)";
+            "lasts|workload.(kind|rate|clients|keys)|world.(masters|standalone|.*down-after|sentinels.(count|failover-timeout)|.*sync-delay)";
 
     private Shrinker() {}
 

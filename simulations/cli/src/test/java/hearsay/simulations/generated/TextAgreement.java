@@ -22,8 +22,7 @@ record TextAgreement(Answer answer, Findings findings) {
                     Map.entry("LIMIT EXCEEDED", 1),
                     Map.entry("INVARIANT VIOLATED", 1),
                     Map.entry("STEP FAILED", 1),
-                    Map.entry("UNDECIDED", 2),
-                    Map.entry("INCONCLUSIVE", 4));
+                    Map.entry("UNDECIDED", 4));
     private static final Pattern HEADLINE =
             Pattern.compile("(?m)^(" + String.join("|", EXIT_CODES.keySet()) + "): .*");
 
@@ -55,8 +54,8 @@ record TextAgreement(Answer answer, Findings findings) {
                         text().contains(doubt.getString("text"))
                                 && !headline.group(1).equals("PASSED"));
         checkLosses();
-        // Of an inconclusive run, only the harm is described.
-        if (answer.isInconclusive() && answer.violatedInvariants().isEmpty()) return;
+        // Of a run that has not done what was asked, only the harm is described.
+        if (answer.hasGap() && answer.violatedInvariants().isEmpty()) return;
         checkOutage();
         checkFailovers();
         checkRequests();

@@ -7,32 +7,36 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Counts the answers with a warning, among the scenarios whose faults all took effect.
+/// Counts the answers that are undecided or have a warning, among the scenarios whose faults all took effect.
 final class WarningShare {
     private final Map<String, Set<Long>> seedsByKind = new TreeMap<>();
     private int scenarioCount;
     private int warnedCount;
 
-    /// Asks again without the ladder, because a warning may be about one of its limits. Second runs
-    /// may refute a warning, or add one about a restart.
-    void add(Run run, Cli cli) {
-        if (!run.answer().haveAllFaultsHit()) return;
-        List<String> kinds = warningsOf(run.answer());
-        if (!kinds.isEmpty() || run.hasExits())
-            kinds = warningsOf(cli.ask(run.draft(), List.of(), Cli.SECOND_RUNS, "3"));
+    /// Leaves out the limits of the ladder, of which some are always undecided.
+    void addWithoutLimits(long seed, Answer answer) {
+        add(seed, answer, doubtsOf(answer).stream().filter(kind -> !kind.equals("undecided-limit")).toList());
+    }
+
+    void add(long seed, Answer answer) {
+        add(seed, answer, doubtsOf(answer));
+    }
+
+    private void add(long seed, Answer answer, List<String> kinds) {
+        if (!answer.haveAllFaultsHit()) return;
         scenarioCount++;
         if (!kinds.isEmpty()) warnedCount++;
         for (String kind : kinds)
-            seedsByKind.computeIfAbsent(kind, _ -> new TreeSet<>()).add(run.draft().seed());
+            seedsByKind.computeIfAbsent(kind, _ -> new TreeSet<>()).add(seed);
     }
 
     double percent() {
         return 100.0 * warnedCount / Math.max(1, scenarioCount);
     }
 
-    private static List<String> warningsOf(Answer answer) {
+    private static List<String> doubtsOf(Answer answer) {
         return Answer.objects(answer.result(), "doubts").stream()
-                .filter(doubt -> doubt.getString("level").equals("warning"))
+                .filter(doubt -> !doubt.getString("level").equals("assumption"))
                 .map(doubt -> doubt.getString("kind"))
                 .toList();
     }
@@ -43,7 +47,7 @@ final class WarningShare {
                 new StringBuilder(
                         String.format(
                                 Locale.ROOT,
-                                "%d of %d scenarios whose faults took effect (%.1f %%) have a warning.",
+                                "%d of %d scenarios whose faults took effect (%.1f %%) are undecided or have a warning.",
                                 warnedCount,
                                 scenarioCount,
                                 percent()));

@@ -133,7 +133,7 @@ class SimCommandIT {
         assertEquals(
                 """
                 %1$s: 2: a cluster has at least one master
-                %1$s: 3: unknown word 'falts'; expected 'faults', or one of about, accept, claim, command-log, conclusive, confidence, each, ends-when-healthy, exhibit, faults, fix, format, invariants, lasts, limits, paired-faults, parameters, seed, settles, steps, strict, workloads, world
+                %1$s: 3: unknown word 'falts'; expected 'faults', or one of about, accept, claim, command-log, confidence, each, ends-when-healthy, exhibit, faults, fix, format, invariants, lasts, limits, parameters, seed, settles, steps, strict, workloads, world
                 """
                         .formatted(scenario),
                 result.err);

@@ -139,16 +139,15 @@ class SweepIT {
     }
 
     @Test
-    void paired_faults_do_not_depend_on_the_nodes_or_on_their_duration() throws IOException {
+    void random_faults_do_not_depend_on_the_nodes_or_on_their_duration() throws IOException {
         String text =
-                "paired-faults = on, world.replicas = %1$s, faults = [{ between = [1s, 2s], pause = any master, for = %1$ss }]";
+                " world.replicas = %1$s, faults = [{ between = [1s, 2s], pause = any master, for = %1$ss }]";
         var first = run(text.formatted(1)).injectedFaults().getFirst();
         var second = run(text.formatted(2)).injectedFaults().getFirst();
 
         assertThat(second.when()).isEqualTo(first.when());
         assertThat(second.target()).isEqualTo(first.target());
-        assertThat(sim("", "--sweep", "world.replicas=1,2", "--seeds", "1").text)
-                .contains("--set paired-faults=on");
+        
     }
 
     @Test

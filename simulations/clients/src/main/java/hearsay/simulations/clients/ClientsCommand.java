@@ -65,7 +65,7 @@ import picocli.CommandLine.Spec;
                     + " Installs the libraries on first use. With --app, runs the situations against your own application."
         },
         footer = {
-            "Exit codes: 0 nothing wrong; 1 a verdict is wrong; 2 usage error; 4 nothing wrong, but something was not measured."
+            "Exit codes: 0 nothing wrong; 1 a verdict is wrong; 2 usage error; 4 nothing wrong, but something was not measured; 64 an input file is invalid."
                     + " With --known-bugs or --compare, 1 means that a bug was not reproduced or a verdict differs.",
             "",
             "Example:",

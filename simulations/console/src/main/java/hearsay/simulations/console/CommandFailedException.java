@@ -9,11 +9,14 @@ public final class CommandFailedException extends RuntimeException {
     /// Something is wrong with the cluster or the request.
     public static final int FAILED = 1;
 
-    /// The command line or an input file is wrong.
+    /// The command line is wrong.
     public static final int USAGE = 2;
 
     /// There is no cluster here.
     public static final int NO_CLUSTER = 3;
+
+    /// An input file is invalid.
+    public static final int INVALID_FILE = 64;
 
     /// An internal error, or a file that cannot be written: EX_SOFTWARE from sysexits.h.
     public static final int INTERNAL_ERROR = 70;

@@ -76,7 +76,7 @@ public final class OwnedFiles {
     public void write(Collection<String> names, FileException.Writing action) throws IOException {
         Optional<String> conflict = findConflict(names);
         if (conflict.isPresent())
-            throw new CommandFailedException(InvalidScenarioException.EXIT_CODE, conflict.get());
+            throw CommandFailedException.usage(conflict.get());
         Map<String, String> checksums = deleteAllExcept(names);
         for (String name : names) checksums.put(name, UNFINISHED);
         writeList(checksums);

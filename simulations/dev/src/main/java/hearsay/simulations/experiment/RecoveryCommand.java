@@ -302,7 +302,7 @@ final class RecoveryCommand implements Callable<Integer> {
         return ServerVersion.fromId(name.strip())
                 .orElseThrow(() ->
                         new CommandFailedException(
-                                InvalidScenarioException.EXIT_CODE,
+                                CommandFailedException.INVALID_FILE,
                                 "--version: unknown cluster version '" + name.strip() + "'."));
     }
 
@@ -330,7 +330,7 @@ final class RecoveryCommand implements Callable<Integer> {
             return MemoryEstimate.forCurrentJvm().maxWorlds("recovery", 2L * masterCount);
         } catch (InvalidScenarioException e) {
             throw new CommandFailedException(
-                    InvalidScenarioException.EXIT_CODE, String.valueOf(e.getMessage()));
+                    CommandFailedException.INVALID_FILE, String.valueOf(e.getMessage()));
         }
     }
 }

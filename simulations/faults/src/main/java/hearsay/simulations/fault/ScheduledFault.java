@@ -8,8 +8,8 @@ import java.util.Optional;
 ///
 /// @param duration time until the fault is reverted as described in [Fault]; empty if it is
 ///   permanent
-public record ScheduledFault(
-        When when, Fault fault, TargetSelector target, Optional<Duration> duration) {
+/// @param isOptional whether a run counts although the fault has no effect
+public record ScheduledFault(When when, Fault fault, TargetSelector target, Optional<Duration> duration, boolean isOptional) {
 
     public ScheduledFault {
         Objects.requireNonNull(when);
@@ -22,10 +22,14 @@ public record ScheduledFault(
         }
     }
 
+    public ScheduledFault(When when, Fault fault, TargetSelector target, Optional<Duration> duration) {
+        this(when, fault, target, duration, /* isOptional= */ false);
+    }
+
     /// Returns a copy with all ports shifted by the given offset.
     public ScheduledFault shiftPorts(int offset) {
         Fault shifted = fault.shiftPorts(offset);
-        return new ScheduledFault(when, shifted, target.shiftPorts(offset), duration);
+        return new ScheduledFault(when, shifted, target.shiftPorts(offset), duration, isOptional);
     }
 
     /// @throws IllegalArgumentException if the fault cannot be applied to that target

@@ -31,8 +31,9 @@ import org.jspecify.annotations.Nullable;
 /// Lets the [Nemesis] inject the faults of a scenario at their times, and ends them when they
 /// expire.
 ///
-/// Each fault has its own random generator, derived from the seed and the fault's definition, so
-/// removing one fault does not change the timing or targets of the others.
+/// Each fault has its own random generator, derived from the seed, its kind and its place among the
+/// faults of that kind. It therefore comes at the same times in every world of a sweep, and whether
+/// or not faults of other kinds are removed.
 public final class FaultScheduler {
 
     /// One injection of a scheduled fault.
@@ -48,7 +49,7 @@ public final class FaultScheduler {
     private final Triggers triggers;
     private final Steps steps = new ScheduledSteps();
     private final List<Attempt> attempts = new ArrayList<>();
-    private final Map<ScheduledFault, Integer> occurrences = new LinkedHashMap<>();
+    private final Map<String, Integer> occurrences = new LinkedHashMap<>();
     private final Map<ScheduledFault, List<Injection>> injections = new LinkedHashMap<>();
     private final List<ScheduledFault> injected = new ArrayList<>();
     private final Map<Injection, Long> endTimes = new LinkedHashMap<>();
@@ -72,24 +73,18 @@ public final class FaultScheduler {
         testbed.roles().refresh();
     }
 
-    /// Schedules the given faults.
+    /// Schedules faults whose random choices come from this scheduler's own generator.
+    public void begin(List<ScheduledFault> faults) {
+        begin(faults, seed);
+    }
+
+    /// Schedules the faults of a run.
     ///
     /// @throws InvalidFaultException if the runtime cannot apply one of them
-    public void begin(List<ScheduledFault> faults) {
-        begin(faults, this::randomFor);
-    }
-
-    /// Schedules faults whose random choices depend only on the run's seed and on their order.
-    public void beginPaired(List<ScheduledFault> faults, long runSeed) {
-        var source = new SplittableRandom(runSeed);
-        begin(faults, _ -> source.split());
-    }
-
-    private void begin(
-            List<ScheduledFault> faults, Function<ScheduledFault, RandomGenerator> randoms) {
+    public void begin(List<ScheduledFault> faults, long runSeed) {
         for (var scheduled : faults) testbed.runtime().check(scheduled.fault());
         for (var scheduled : faults) {
-            var rng = randoms.apply(scheduled);
+            var rng = randomFor(scheduled, runSeed);
             triggers.add(scheduled.when(), cause -> inject(scheduled, cause, rng), rng);
         }
     }
@@ -99,7 +94,7 @@ public final class FaultScheduler {
     /// @param cause its source is the node that the target `it` selects
     public Optional<Injection> injectNow(ScheduledFault scheduled, Optional<Trigger> cause) {
         int count = attempts.size();
-        inject(scheduled, cause, randomFor(scheduled));
+        inject(scheduled, cause, randomFor(scheduled, seed));
         return attempts.stream().skip(count).map(Attempt::injection).findFirst();
     }
 
@@ -110,9 +105,10 @@ public final class FaultScheduler {
         nemesis.operator().call(session, port, command, steps, onReply);
     }
 
-    private RandomGenerator randomFor(ScheduledFault scheduled) {
-        long hash = FaultSeed.of(scheduled, seed + occurrences.merge(scheduled, 1, Integer::sum));
-        return RandomGeneratorFactory.of("L64X128MixRandom").create(hash);
+    private RandomGenerator randomFor(ScheduledFault scheduled, long runSeed) {
+        String kind = scheduled.fault().getClass().getSimpleName();
+        int key = (kind + occurrences.merge(kind, 1, Integer::sum)).hashCode();
+        return RandomGeneratorFactory.of("L64X128MixRandom").create(new SplittableRandom(runSeed).nextLong() + key);
     }
 
     /// Ends the scenario's time, after which no fault begins. Active faults stay until they expire,

@@ -30,8 +30,7 @@ public final class FaultFormatter {
                 + formatWhen(scheduled)
                 + ", "
                 + formatFault(scheduled.fault(), scheduled.target())
-                + durationText
-                + " }";
+                + durationText + (scheduled.isOptional() ? ", optional = yes" : "") + " }";
     }
 
     /// Returns a short form for messages: time, fault and target.

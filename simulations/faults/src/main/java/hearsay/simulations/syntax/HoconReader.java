@@ -50,7 +50,7 @@ public final class HoconReader {
 
     private final Consumer<Path> fileCheck;
     private final BiConsumer<String, String> lint;
-    private final List<String> warnings = new ArrayList<>();
+    
     private int includeCount;
 
     /// @param fileCheck is called before an included file is read, and throws
@@ -81,10 +81,7 @@ public final class HoconReader {
         return ConfigFactory.parseString(text, new Includer(Kind.FILE, file, text, 0).options());
     }
 
-    /// Returns a sentence for each optional file that was missing.
-    public List<String> warnings() {
-        return warnings.stream().distinct().map(ControlCharacters::escape).toList();
-    }
+    
 
     private enum Kind {
         INLINE,
@@ -133,23 +130,23 @@ public final class HoconReader {
                     name,
                     () ->
                             URL_SCHEME.matcher(name).lookingAt()
-                                    ? readUrl(context, name)
-                                    : readSibling(context, name));
+                                    ? readUrl(name)
+                                    : readSibling(name));
         }
 
         @Override
         public ConfigObject includeFile(ConfigIncludeContext context, File file) {
-            return attempt(file.toString(), () -> readOptional(context, file.toPath()));
+            return attempt(file.toString(), () -> readFile(file.toPath()));
         }
 
         @Override
         public ConfigObject includeURL(ConfigIncludeContext context, URL url) {
-            return attempt(url.toString(), () -> readUrl(context, url.toString()));
+            return attempt(url.toString(), () -> readUrl(url.toString()));
         }
 
         @Override
         public ConfigObject includeResources(ConfigIncludeContext context, String name) {
-            return attempt(name, () -> readResource(context, name, NOT_ON_CLASS_PATH));
+            return attempt(name, () -> readResource(name, NOT_ON_CLASS_PATH));
         }
 
         private ConfigObject attempt(String name, Supplier<ConfigObject> reader) {
@@ -170,18 +167,18 @@ public final class HoconReader {
             }
         }
 
-        private ConfigObject readSibling(ConfigIncludeContext context, String name) {
+        private ConfigObject readSibling(String name) {
             Path sibling = Path.of(source).resolveSibling(name);
             if (kind == Kind.RESOURCE)
-                return readResource(context, sibling.toString(), NOT_ON_CLASS_PATH);
+                return readResource(sibling.toString(), NOT_ON_CLASS_PATH);
             List<Path> files = find(sibling);
             return files.isEmpty()
-                    ? readResource(context, name, "there is no file " + sibling)
+                    ? readResource(name, "there is no file " + sibling)
                     : readAll(files, kind);
         }
 
         /// Java fetches a `file:` URL with a host by FTP.
-        private ConfigObject readUrl(ConfigIncludeContext context, String url) {
+        private ConfigObject readUrl(String url) {
             String path =
                     URI.create(url.replace(" ", "%20"))
                             .getSchemeSpecificPart()
@@ -189,31 +186,22 @@ public final class HoconReader {
             if (!url.startsWith("file:") || path.startsWith("//"))
                 throw new IllegalArgumentException(
                         "Hearsay fetches no URL; save the file beside this one, and include it by its name");
-            return readOptional(context, Path.of(path));
+            return readFile(Path.of(path));
         }
 
-        private ConfigObject readOptional(ConfigIncludeContext context, Path path) {
+        private ConfigObject readFile(Path path) {
             List<Path> files = find(path);
             if (files.isEmpty() && kind != Kind.RESOURCE)
                 files = find(Path.of(source).resolveSibling(path));
-            return files.isEmpty()
-                    ? skip(context, path.toString(), "there is no such file")
-                    : readAll(files, Kind.UNLINTED_FILE);
+            if (files.isEmpty()) throw missing("there is no such file");
+ return readAll(files, Kind.UNLINTED_FILE);
         }
 
-        /// HOCON makes an include optional, unless it is inside `required(…)`.
-        private ConfigObject skip(ConfigIncludeContext context, String name, String reason) {
-            if (!context.parseOptions().getAllowMissing())
-                throw new IllegalArgumentException(
-                        reason + "; correct the name, or remove the include");
-            warnings.add(
-                    "%s includes the file %s, which is missing, so none of its settings apply. Correct the path, or remove the include."
-                            .formatted(source, name));
-            return ConfigFactory.empty().root();
+        private static IllegalArgumentException missing(String reason) {
+            return new IllegalArgumentException(reason + "; correct the name, or remove the include");
         }
 
-        private ConfigObject readResource(
-                ConfigIncludeContext context, String name, String reasonIfMissing) {
+        private ConfigObject readResource(String name, String reasonIfMissing) {
             String resource = name.replaceFirst("^/", "");
             try {
                 return ConfigFactory.parseResourcesAnySyntax(
@@ -221,7 +209,7 @@ public final class HoconReader {
                                 new Includer(Kind.RESOURCE, resource, "", depth + 1).options())
                         .root();
             } catch (ConfigException.IO _) {
-                return skip(context, name, reasonIfMissing);
+                throw missing(reasonIfMissing);
             }
         }
 

@@ -7,9 +7,7 @@ import java.util.stream.Collectors;
 /// Thrown for an invalid scenario. Carries all problems that were found.
 public final class InvalidScenarioException extends RuntimeException {
 
-    /// EX_USAGE from sysexits rather than EX_DATAERR (65), because a scenario is part of the
-    /// command.
-    public static final int EXIT_CODE = 64;
+    
 
     private static final long serialVersionUID = 1L;
 
@@ -38,6 +36,11 @@ public final class InvalidScenarioException extends RuntimeException {
                 false,
                 false);
         this.problems = problems.stream().sorted(byLocation()).toList();
+    }
+
+    /// Returns whether only options are wrong, and the file is not.
+    public boolean isAboutOptions() {
+        return problems.stream().allMatch(problem -> problem.where.startsWith("--"));
     }
 
     public List<Problem> problems() {

@@ -76,6 +76,7 @@ public final class CommandLines {
 
     private static void addCommonOptions(CommandLine commandLine) {
         CommandSpec command = commandLine.getCommandSpec().versionProvider(new VersionProvider());
+ command.exitCodeOnExecutionException(CommandFailedException.INTERNAL_ERROR);
         // In a subcommand's help, --version means the version of Redis.
         OptionSpec version = command.findOption("--version");
         if (command.parent() != null && version != null && version.versionHelp())
@@ -125,7 +126,7 @@ public final class CommandLines {
     private static CommandFailedException asFailure(OutOfMemoryError e) {
         if (e instanceof HeapExhaustedError)
             return new CommandFailedException(
-                    InvalidScenarioException.EXIT_CODE, String.valueOf(e.getMessage()));
+                    CommandFailedException.INVALID_FILE, String.valueOf(e.getMessage()));
         // Commands that launch nodes pass HEARSAY_JAVA_OPTS on, and do not use it themselves.
         String variable = System.getProperty("hearsay.options.variable", "_JAVA_OPTIONS");
         long heapBytes = Runtime.getRuntime().maxMemory();
@@ -245,13 +246,13 @@ public final class CommandLines {
     private static Optional<CommandFailedException> asFailure(Exception e) {
         String message = String.valueOf(e.getMessage());
         if (e instanceof CommandFailedException failure) return Optional.of(failure);
-        if (e instanceof InputException) return Optional.of(CommandFailedException.usage(message));
+        if (e instanceof InputException) return Optional.of(new CommandFailedException(CommandFailedException.INVALID_FILE, message));
         if (e instanceof InvalidScenarioException invalid)
             return Optional.of(
-                    new CommandFailedException(InvalidScenarioException.EXIT_CODE, invalid.text()));
+                    new CommandFailedException(invalid.isAboutOptions() ? CommandFailedException.USAGE : CommandFailedException.INVALID_FILE, invalid.text()));
         if (e instanceof SimulationBlockedException || e instanceof ServerException)
             return Optional.of(
-                    new CommandFailedException(InvalidScenarioException.EXIT_CODE, message));
+                    new CommandFailedException(CommandFailedException.INVALID_FILE, message));
         if (e instanceof IOException || FileException.findIn(e).isPresent())
             return Optional.of(CommandFailedException.ofIo(e));
         return Optional.empty();

@@ -54,7 +54,7 @@ import picocli.CommandLine.Spec;
         name = "review",
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        exitCodeOnExecutionException = CommandFailedException.INTERNAL_ERROR,
+        
         header = "Finds the failures that would stop your cluster or Sentinel group.",
         description = {
             "Without FILE, it asks the running servers, with commands that only read. That also shows disconnected replicas and settings, which most files do not. Failures are simulated on a copy in virtual time.",
@@ -64,9 +64,10 @@ import picocli.CommandLine.Spec;
         exitCodeList = {
             "0:safe: it recovers from any single failure; with --ok-to-stop or --plan: yes",
             "1:unsafe: it does not, or is down already; with --ok-to-stop or --plan: no",
-            "2:the input or the command line is invalid",
+            "2:the command line is invalid",
             "3:there is no cluster",
             "4:cannot tell; the output lists what to provide",
+            "64:an input file is invalid",
             "70:the review itself failed"
         },
         footer = {

@@ -44,7 +44,7 @@ public record ScenarioLauncher(
         List<String> reasons = findObstacles(scenario);
         if (!reasons.isEmpty())
             throw new CommandFailedException(
-                    InvalidScenarioException.EXIT_CODE,
+                    CommandFailedException.INVALID_FILE,
                     """
                     %1$s cannot run on %2$s: %3$s.
                       %4$s sim %1$s   runs it in virtual time\

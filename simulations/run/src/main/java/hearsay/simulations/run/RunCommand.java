@@ -1,5 +1,6 @@
 package hearsay.simulations.run;
 
+import hearsay.simulations.answer.Outcome;
 import static hearsay.simulations.run.option.NumberOption.AT_ONCE;
 import static hearsay.simulations.run.option.NumberOption.PORT;
 import static hearsay.simulations.run.option.NumberOption.RUNS;
@@ -66,8 +67,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "run",
         sortOptions = false,
-        exitCodeOnInvalidInput = 64,
-        exitCodeOnExecutionException = 70,
+        
         customSynopsis = {
             "${ROOT-COMMAND-NAME} run SCENARIO [--on jvms|redis-server|network|virtual,...] [--runs N] [--set NAME=VALUE]... [...]",
             "${ROOT-COMMAND-NAME} run SCENARIO --version VERSION,VERSION... [--runs N] [--set NAME=VALUE]... [...]"
@@ -87,11 +87,11 @@ import picocli.CommandLine.Spec;
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:no invariant was violated; the output says how many were checked",
-            "1:an invariant was violated, or a limit exceeded",
-            "2:an invariant or a limit could not be decided",
-            "4:inconclusive: what the scenario set out to try did not happen",
-            "64:the scenario cannot be run"
+            "0:passed: all that was asked for was tried, and held in every run",
+            "1:violated: an invariant, a step or a limit failed",
+            "2:the command line is invalid",
+            "4:undecided: the output gives the reason, and what to do",
+            "64:the scenario is invalid, or cannot be run there"
         },
         footer = {
             "",
@@ -101,7 +101,7 @@ import picocli.CommandLine.Spec;
         })
 public final class RunCommand implements Callable<Integer> {
 
-    private static final int EXIT_UNKNOWN = 2;
+    
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -216,7 +216,7 @@ public final class RunCommand implements Callable<Integer> {
             throw options.usageError(
                     "A sweep takes one world at a time. To compare versions, use --sweep version=A,B.");
         if (versions.isPresent()) return runVersions(loaded, isVirtualOnly);
-        if (isVirtualOnly) return runVirtual(name);
+        if (isVirtualOnly) return runVirtual(name, loaded);
         try {
             if (sweep.isSweep() || (worlds.size() == 1 && !loaded.schedule().cases().isEmpty()))
                 return runSweep(loaded, worlds.getFirst());
@@ -224,7 +224,7 @@ public final class RunCommand implements Callable<Integer> {
         } catch (CommandFailedException e) {
             // A run that could not finish has not violated an invariant, so the result is unknown.
             throw e.exitCode() == CommandFailedException.FAILED
-                    ? new CommandFailedException(EXIT_UNKNOWN, e.text())
+                    ? new CommandFailedException(Outcome.UNDECIDED.exitCode(), e.text())
                     : e;
         }
     }
@@ -461,11 +461,12 @@ public final class RunCommand implements Callable<Integer> {
                 .run(runCount(), options.seed(), Optional.ofNullable(outputDir));
     }
 
-    private int runVirtual(String name) {
+    private int runVirtual(String name, Scenario loaded) {
         List<String> arguments = new ArrayList<>();
         arguments.add(name);
-        arguments.add("--seeds");
-        arguments.add(options.seed() + ".." + (options.seed() + runCount() - 1));
+        boolean choosesSeeds = Stream.of("--seed", "--seeds", "--runs").anyMatch(spec.commandLine().getParseResult()::hasMatchedOption);
+        SeedRange seeds = choosesSeeds ? seeds() : SeedRange.defaultFor(loaded);
+        arguments.add("--seeds=" + seeds.from() + ".." + (seeds.from() + seeds.count() - 1));
         settings.forEach((key, value) -> {
             arguments.add("--set");
             arguments.add(key + "=" + value);

@@ -61,7 +61,7 @@ class EveryKeyIT {
                     "lasts",
                     "settles",
                     "ends-when-healthy",
-                    "paired-faults",
+                    
                     "faults",
                     "steps",
                     "invariants",

@@ -40,8 +40,7 @@ import picocli.CommandLine.Spec;
         name = "search",
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        exitCodeOnInvalidInput = 64,
-        exitCodeOnExecutionException = 70,
+        
         header = "Searches for protocol bugs in a real server or in the model, in virtual time.",
         description = {
             "Generates clusters, Sentinel groups and plain replication with faults and operators' commands, and shrinks the runs that violate an invariant. Run it again with the same --out to resume.",
@@ -51,9 +50,8 @@ import picocli.CommandLine.Spec;
         exitCodeList = {
             "0:nothing was found, which proves nothing",
             "1:an invariant was violated",
-            "2:--out belongs to another search, or its journal is damaged",
-            "4:nothing was found, but no run was completed, or some could not be judged",
-            "64:the command line is invalid"
+            "2:the command line is invalid, --out belongs to another search, or its journal is damaged",
+            "4:nothing was found, but no run was completed, or some could not be judged"
         },
         footer = {
             "",

@@ -36,7 +36,7 @@ final class SearchReport {
                 .forEach((reason, count) ->
                         out.printf("%n%s runs could not be judged: %s%n", count, reason));
         if (search.verdict().gaps().size() > search.failures().size())
-            out.println("Inconclusive: " + search.verdict().gaps().getLast());
+            out.println("Undecided: " + search.verdict().gaps().getLast());
         out.flush();
     }
 

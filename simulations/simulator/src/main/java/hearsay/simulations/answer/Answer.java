@@ -69,12 +69,9 @@ public record Answer(
                         .sorted(Comparator.comparing(LimitResult::outcome).reversed())
                         .map(limit -> rowOf(limit, deciding.equals(Optional.of(limit))))
                         .toList();
-        List<String> conclusion =
-                StudyConclusion.of(scenario, runs, rows)
-                        .map(study ->
-                                study.describe(
-                                        "these settings", verdict.outcome(), verdict.missesGoal()))
-                        .orElse(List.of());
+        List<Harm> missedGoals = MissedGoals.of(scenario, rows);
+ List<String> conclusion =
+                StudyConclusion.of(scenario, runs, rows).map(study -> study.describe("these settings", verdict.outcome(), !missedGoals.isEmpty())).orElse(List.of());
         TimelineText timeline =
                 runs.isEmpty() ? TimelineText.NONE : Courses.worstOf(runs).course().timeline();
         String heading =
@@ -84,7 +81,7 @@ public record Answer(
                                 .formatted(
                                         Courses.describeKinds(runs), Courses.worstOf(runs).seed());
         return new Answer(
-                Headline.of(verdict, runs, rows),
+                Headline.of(verdict, runs, rows, missedGoals),
                 limits,
                 OutcomeReport.findings(runs, rows).concludedBy(conclusion),
                 verdict,

@@ -1,5 +1,8 @@
 package hearsay.simulations.answer;
 
+import java.util.stream.IntStream;
+import java.util.Set;
+import hearsay.simulations.check.History;
 import hearsay.simulations.check.LostWrites;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.eventlog.EventLogEntry;
@@ -42,6 +45,30 @@ final class EmptyRestartDetector {
                 confirm(restart, result.eventLog().entries()).ifPresent(emptiedNodes::add);
         }
         return List.copyOf(emptiedNodes);
+    }
+
+    /// Returns whether a master went on after a restart without even the first write that it had
+    /// acknowledged, whatever its persistence.
+    static boolean hasEmptiedShard(RunResult result) {
+        var entries = result.eventLog().entries();
+        List<Restart> restarts =
+                findRestarts(entries, result.shards()).stream()
+                        .filter(restart -> !restart.wasFinalHealing && confirm(restart, entries).isPresent())
+                        .toList();
+        if (restarts.isEmpty()) return false;
+        List<Operation> lost = LostWrites.of(result.history());
+        return restarts.stream().anyMatch(restart -> hasLost(restart, lost) && !keepsFirstWrite(restart, result.history(), lost));
+    }
+
+    private static boolean keepsFirstWrite(Restart restart, History history, List<Operation> lost) {
+        Set<Operation> lostWrites = Set.copyOf(lost); // never iterated
+        return IntStream.range(0, history.size())
+                .mapToObj(history::get)
+                .filter(each -> each.isOk() && each.call().writes() && each.node().equals(restart.node))
+                .filter(write -> write.completedNanos() <= restart.crashedNanos)
+                .findFirst()
+                .filter(lostWrites::contains)
+                .isEmpty();
     }
 
     /// Returns whether all lost writes were those of masters that only the final healing emptied.

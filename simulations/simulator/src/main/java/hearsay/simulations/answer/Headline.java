@@ -1,5 +1,6 @@
 package hearsay.simulations.answer;
 
+import java.util.stream.Stream;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
@@ -17,8 +18,9 @@ import java.util.stream.Collectors;
 /// @param reason follows the label and a colon, and ends with a period
 public record Headline(Tone tone, String label, String reason) {
 
-    static Headline of(Verdict verdict, List<RunSummary> runs, List<RunRow> rows) {
-        List<Harm> harms = Harms.worstIn(runs);
+    /// @param missedGoals the harm that the goals of a study forbid
+    static Headline of(Verdict verdict, List<RunSummary> runs, List<RunRow> rows, List<Harm> missedGoals) {
+        List<Harm> harms = new ArrayList<>(Harms.worstIn(runs));
         String harm = Harms.describe(runs);
         if (verdict.outcome() != Outcome.PASSED) {
             Headline failure =
@@ -31,12 +33,14 @@ public record Headline(Tone tone, String label, String reason) {
                     ? failure.plus("Serious harm: " + harm + ".")
                     : failure;
         }
+        harms.addAll(missedGoals);
+        harm = Harm.join(Stream.concat(Stream.of(harm), missedGoals.stream().map(Harm::clause)).filter(clause -> !clause.isEmpty()).toList());
         Optional<String> passed = describePassed(verdict);
         String reason;
         if (passed.isPresent())
             reason = passed.get() + (harms.isEmpty() ? "" : ", but " + harm) + ".";
         else if (harms.isEmpty())
-            reason = describeCourse(runs) + describeService(verdict, rows) + ".";
+            reason = describeCourse(runs) + describeService(rows) + ".";
         else reason = harm + ". No limit is set, and no invariant forbids this.";
         return ofPass(
                 passed.isPresent(),
@@ -103,7 +107,7 @@ public record Headline(Tone tone, String label, String reason) {
 
     /// Returns the reason for an outcome other than [Outcome#PASSED].
     public static String explainFailure(Verdict verdict) {
-        if (verdict.outcome() == Outcome.INCONCLUSIVE) return verdict.gaps().getFirst();
+        if (verdict.outcome() == Outcome.UNDECIDED && verdict.hasGap()) return verdict.gaps().getFirst();
         for (InvariantResult failure : verdict.failures())
             if (failure instanceof InvariantResult.Violated step
                     && step.invariant().equals(Invariants.STEPS)) return firstLineOf(step.text());
@@ -112,14 +116,14 @@ public record Headline(Tone tone, String label, String reason) {
         if (limit.isPresent()) return limit.get().explain();
         List<Doubt> undecided = verdict.doubts(Doubt.Level.UNDECIDED);
         if (!undecided.isEmpty()) return firstLineOf(undecided.getFirst().text());
-        return "The strict level does not accept the warning below (%s)."
+        return "Strict mode does not accept the warning below (%s)."
                 .formatted(namesOf(verdict.rejected()));
     }
 
     /// Returns the limit that the headline gives as its reason.
     static Optional<LimitResult> decidingLimit(Verdict verdict) {
         Outcome outcome = verdict.outcome();
-        if (outcome == Outcome.PASSED || !verdict.violated().isEmpty()) return Optional.empty();
+        if (outcome == Outcome.PASSED || !verdict.violated().isEmpty() || (outcome == Outcome.UNDECIDED && verdict.hasGap())) return Optional.empty();
         return verdict.limits().stream().filter(limit -> limit.outcome() == outcome).findFirst();
     }
 
@@ -131,9 +135,9 @@ public record Headline(Tone tone, String label, String reason) {
     }
 
     /// Without a limit, the reader has to judge the figures.
-    private static String describeService(Verdict verdict, List<RunRow> rows) {
+    private static String describeService(List<RunRow> rows) {
         List<String> facts = new ArrayList<>();
-        verdict.incompleteOperation().map(operation -> operation.summary()).ifPresent(facts::add);
+        
         worst(MetricId.OUTAGE, rows)
                 .filter(outage -> outage.value() * 1e6 >= Outage.MIN_OUTAGE_NANOS)
                 .ifPresent(outage ->
@@ -159,7 +163,7 @@ public record Headline(Tone tone, String label, String reason) {
     private static Optional<Reading> worst(MetricId metric, List<RunRow> rows) {
         return RunRow.worst(
                 metric,
-                rows.stream().filter(row -> row.outcome() != Outcome.INCONCLUSIVE).toList());
+                rows.stream().filter(row -> !row.hasGap()).toList());
     }
 
     private static String firstLineOf(String text) {

@@ -39,21 +39,21 @@ public enum ImpliedLimit {
     /// Returns empty if the world does not imply it, or a written limit takes its place.
     Optional<LimitResult> check(Criteria criteria, List<RunRow> all) {
         List<RunRow> runs =
-                all.stream().filter(this::appliesTo).map(ImpliedLimit::asConclusive).toList();
+                all.stream().filter(this::appliesTo).map(ImpliedLimit::withoutGap).toList();
         if (runs.isEmpty()) return Optional.empty();
         Limit limit = Limit.parse(text);
         if (criteria.limits().stream()
                 .anyMatch(written ->
                         written.metric().equals(limit.metric())
                                 && isReplacedBy(written.bound(), runs))) return Optional.empty();
-        LimitResult result = LimitCheck.of(limit, Criteria.NONE, runs, runs.size(), List.of());
+        LimitResult result = LimitCheck.of(limit, Criteria.NONE, runs, runs.size());
         String detail = describe(limit, runs, result.outcome());
         if (result.outcome() == Outcome.PASSED
                 && criteria.confidence().isPresent()
                 && !criteria.isReplay()) {
             result =
                     LimitCheck.of(
-                            asPercentile(limit, criteria), criteria, runs, runs.size(), List.of());
+                            asPercentile(limit, criteria), criteria, runs, runs.size());
             if (result.seedsNeeded().isPresent())
                 detail +=
                         "; %s %% confidence needs at least %s seeds"
@@ -69,8 +69,12 @@ public enum ImpliedLimit {
                         detail,
                         Optional.empty(),
                         result.seedsNeeded(),
-                        List.of(),
                         false));
+    }
+
+    boolean isExceededBy(RunRow run) {
+        Limit limit = Limit.parse(text);
+        return appliesTo(run) && limit.bound().judge(run.reading(limit.metric())) == Judgement.FAILS;
     }
 
     private boolean appliesTo(RunRow run) {
@@ -81,9 +85,9 @@ public enum ImpliedLimit {
     }
 
     /// A kill or a collapse counts, whatever else the run has failed to try.
-    private static RunRow asConclusive(RunRow run) {
+    private static RunRow withoutGap(RunRow run) {
         return new RunRow(
-                run.seed(), Outcome.PASSED, run.readings(), run.incomplete(), run.recovery());
+                run.seed(), run.outcome(), /* hasGap= */ false, run.readings(), run.incomplete(), run.recovery(), run.breakdowns());
     }
 
     /// A scenario may allow the kills that it has, or demand a collapse.

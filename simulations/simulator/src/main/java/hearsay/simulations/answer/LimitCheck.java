@@ -29,18 +29,18 @@ final class LimitCheck {
     /// The runs that needed what the metric times.
     private final List<Run> runs;
 
-    private final List<Doubt> scenarioWarnings;
+    
     private final List<String> details = new ArrayList<>();
     private Optional<LimitResult.Evidence> evidence = Optional.empty();
     private boolean isVacuous;
     private OptionalInt seedsNeeded = OptionalInt.empty();
-    private final List<Doubt> warnings = new ArrayList<>();
+    
 
     private LimitCheck(
-            Limit limit, Criteria criteria, List<RunRow> rows, List<Doubt> scenarioWarnings) {
+            Limit limit, Criteria criteria, List<RunRow> rows) {
         this.limit = limit;
         this.criteria = criteria;
-        this.scenarioWarnings = scenarioWarnings;
+        
         all = new ArrayList<>();
         for (RunRow row : rows) {
             Reading reading = row.reading(limit.metric());
@@ -50,14 +50,13 @@ final class LimitCheck {
     }
 
     /// @param plannedCount the number of runs that should have been made
-    /// @param scenarioWarnings the reasons why the scenario may meet the limit too easily
+    
     static LimitResult of(
             Limit limit,
             Criteria criteria,
             List<RunRow> runs,
-            int plannedCount,
-            List<Doubt> scenarioWarnings) {
-        var check = new LimitCheck(limit, criteria, runs, scenarioWarnings);
+            int plannedCount) {
+        var check = new LimitCheck(limit, criteria, runs);
         Outcome outcome = check.judge(plannedCount);
         return new LimitResult(
                 limit.text(),
@@ -66,7 +65,7 @@ final class LimitCheck {
                 String.join("; ", check.details),
                 check.evidence,
                 check.seedsNeeded,
-                List.copyOf(check.warnings),
+                
                 check.isVacuous);
     }
 
@@ -85,7 +84,7 @@ final class LimitCheck {
                             + doubt.map("; "::concat).orElse(""));
         }
         Share beyond = shareBeyond(runs);
-        describe(limit.aggregate().of(readingsOf(runs)).value(), beyond);
+        describe(limit.statisticOf(readingsOf(runs)).value(), beyond);
         if (unneededCount > 0)
             details.add(
                     unneededCount
@@ -105,16 +104,13 @@ final class LimitCheck {
         if (judgement == Judgement.UNDECIDED || !isConfidentAtWorst())
             return undecided(
                     findUndecidedRun()
-                            .orElseGet(() -> "but " + limit.aggregate().of(readingsOf(all)).why()));
-        addWarnings(beyond);
-        return warnings.stream().map(Doubt::kind).anyMatch(criteria::rejects)
-                ? undecided("strict mode accepts no limit with a warning")
-                : Outcome.PASSED;
+                            .orElseGet(() -> "but " + limit.statisticOf(readingsOf(all)).why()));
+        return Outcome.PASSED;
     }
 
     private Outcome judgeWithMissing(List<Run> measured, int missingCount, int plannedCount) {
         details.add(
-                "%s of %s runs did not measure it, or were inconclusive"
+                "%s of %s runs did not measure it, or did not do what was asked"
                         .formatted(missingCount, plannedCount));
         runs.stream()
                 .filter(run ->
@@ -132,7 +128,7 @@ final class LimitCheck {
     }
 
     private boolean isAboutFailover() {
-        return List.of(MetricId.FAILOVER, MetricId.LONGEST_FAILOVER, MetricId.TIME_TO_FIRST_WRITE)
+        return List.of(MetricId.FAILOVER, MetricId.FIRST_FAILOVER, MetricId.TIME_TO_FIRST_WRITE)
                 .contains(limit.metric());
     }
 
@@ -179,26 +175,6 @@ final class LimitCheck {
 
     private static String explain(Run run) {
         return "with seed %s %s".formatted(run.row.seed(), run.reading.why());
-    }
-
-    private void addWarnings(Share beyond) {
-        limit.findWeakness(beyond.count() > 0)
-                .ifPresent(weakness -> warn(Kind.WEAK_LIMIT, weakness));
-        warnings.addAll(scenarioWarnings);
-        if (!limit.metric().equals(MetricId.FAILOVER)) return;
-        List<Reading> longest =
-                runs.stream().map(run -> run.row.reading(MetricId.LONGEST_FAILOVER)).toList();
-        if (limit.judge(longest) != Judgement.HOLDS)
-            warn(
-                    Kind.LATER_FAILOVER,
-                    "it is about the first failover of each run, and later ones exceed it. Limit the longest failover");
-    }
-
-    private void warn(Kind kind, String clause) {
-        warnings.add(
-                kind.about(
-                        limit.text(),
-                        "The runs meet '%s', but %s.".formatted(limit.text(), clause)));
     }
 
     private Outcome judgeTheseRuns(boolean holds) {
@@ -250,7 +226,7 @@ final class LimitCheck {
                                 value, format(value), beyond, maxShare, confidence));
         details.add(limit.aggregate().name() + ": " + format(value));
         if (limit.text().startsWith("all ") && limit.metric().unit() != Unit.COUNT)
-            details.add("all means the sum, and worst every run");
+            details.add("all means the sum");
         if (!limit.appliesToEachRun() || all.size() == 1) return;
         String count = "%s of %s runs %s it".formatted(beyond.count(), beyond.runCount(), verb());
         details.add(

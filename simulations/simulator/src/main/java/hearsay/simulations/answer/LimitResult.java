@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// @param detail the evidence in words
 /// @param evidence empty if some run has not measured the metric
 /// @param seedsNeeded the number of seeds that would decide it, if that is known
-/// @param warnings why meeting it may mean less than its author thinks
+
 /// @param isVacuous whether it is about a failover that no run needed
 public record LimitResult(
         String limit,
@@ -24,7 +24,7 @@ public record LimitResult(
         String detail,
         Optional<Evidence> evidence,
         OptionalInt seedsNeeded,
-        List<Doubt> warnings,
+        
         boolean isVacuous) {
 
     /// @param value of the statistic; infinite for a recovery that never came
@@ -47,7 +47,6 @@ public record LimitResult(
                 detail,
                 evidence,
                 seedsNeeded,
-                warnings,
                 isVacuous);
     }
 
@@ -61,7 +60,6 @@ public record LimitResult(
                 detail + "; but " + objection,
                 evidence,
                 OptionalInt.empty(),
-                warnings,
                 isVacuous);
     }
 
@@ -70,22 +68,15 @@ public record LimitResult(
                 switch (outcome) {
                     case PASSED -> "Limit met";
                     case VIOLATED -> "LIMIT EXCEEDED";
-                    case UNDECIDED, INCONCLUSIVE -> "Limit undecided";
+                    case UNDECIDED -> "Limit undecided";
                 };
         return "%s: %s (%s).".formatted(result, limit, detail);
     }
 
-    public Optional<Doubt> warning() {
-        return warnings.stream().findFirst();
-    }
-
-    /// Returns the warnings, and the reason why the limit is undecided if it is.
-    List<Doubt> doubts() {
-        if (outcome != Outcome.UNDECIDED) return warnings;
-        Doubt undecided =
-                Kind.UNDECIDED_LIMIT.about(
-                        limit, "The limit '%s' is undecided (%s).".formatted(limit, detail));
-        return Stream.concat(Stream.of(undecided), warnings.stream()).toList();
+    /// Returns the reason why the limit is undecided, if it is.
+    Optional<Doubt> doubt() {
+        if (outcome != Outcome.UNDECIDED) return Optional.empty();
+        return Optional.of(Kind.UNDECIDED_LIMIT.about(limit, "The limit '%s' is undecided (%s).".formatted(limit, detail)));
     }
 
     /// Returns why this limit fails the runs, as the reason of a [Headline].
@@ -108,7 +99,7 @@ public record LimitResult(
         return switch (outcome) {
             case PASSED -> "met";
             case VIOLATED -> "EXCEEDED";
-            case UNDECIDED, INCONCLUSIVE -> "undecided";
+            case UNDECIDED -> "undecided";
         };
     }
 
@@ -126,7 +117,7 @@ public record LimitResult(
                         .put("maxShareBeyond", shown.maxShare)
                         .put("confidence", shown.confidence));
         seedsNeeded.ifPresent(count -> json.put("seedsNeeded", count));
-        warning().ifPresent(doubt -> json.put("warning", doubt.text()));
+        
         return json;
     }
 }

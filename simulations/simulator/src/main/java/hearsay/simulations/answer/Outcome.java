@@ -5,10 +5,8 @@ import java.util.Locale;
 /// The overall result of a run, or of many. A later constant takes precedence over an earlier one.
 public enum Outcome {
     PASSED(0),
-    /// An invariant could not be decided.
-    UNDECIDED(2),
-    /// The run lacked something that it set out to try.
-    INCONCLUSIVE(4),
+    /// The runs did not do what was asked, or their evidence does not decide.
+    UNDECIDED(4),
     VIOLATED(1);
 
     private final int exitCode;

@@ -50,8 +50,8 @@ public final class OutcomeReport {
 
     private OutcomeReport(List<RunSummary> all, List<RunRow> allRows) {
         this.all = all;
-        runs = all.stream().filter(run -> run.verdict().outcome() != Outcome.INCONCLUSIVE).toList();
-        rows = allRows.stream().filter(row -> row.outcome() != Outcome.INCONCLUSIVE).toList();
+        runs = all.stream().filter(run -> !run.verdict().hasGap()).toList();
+        rows = allRows.stream().filter(row -> !row.hasGap()).toList();
     }
 
     /// Returns the sentences of the answer to one run.
@@ -173,7 +173,7 @@ public final class OutcomeReport {
 
     private record GuaranteeRun(RunSummary run, GuaranteeResult result) {
         boolean isEvidence() {
-            return !result.isSatisfied() || run.verdict().outcome() != Outcome.INCONCLUSIVE;
+            return !result.isSatisfied() || !run.verdict().hasGap();
         }
     }
 
@@ -327,9 +327,9 @@ public final class OutcomeReport {
     private String describeLaterFailovers() {
         if (mostFailovers() < 2) return "";
         String longest =
-                RunRow.worst(MetricId.LONGEST_FAILOVER, withFailover())
+                RunRow.worst(MetricId.FAILOVER, withFailover())
                         .filter(reading -> reading.isExact() && !reading.isNever())
-                        .map(MetricId.LONGEST_FAILOVER::format)
+                        .map(MetricId.FAILOVER::format)
                         .map(time -> ", and the longest takes " + time)
                         .orElse("");
         return " %s %s failovers%s."

@@ -104,7 +104,7 @@ final class RunDoubts {
     private static Doubt unobservedFault(String fault) {
         return Kind.UNOBSERVED_FAULT.about(
                 fault,
-                "The clients had stopped before the fault '%s', so no outage could be measured for it. Let the workloads run for longer."
+                "The clients had stopped before the fault '%s', so no outage could be measured for it."
                         .formatted(fault));
     }
 

@@ -11,23 +11,23 @@ import java.util.Optional;
 
 /// One run, as limits and comparisons see it.
 ///
+/// @param hasGap whether the run has tried something other than what was asked
 /// @param incomplete an operation that the run has not completed
 /// @param recovery empty in a world without a capacity
 public record RunRow(
         long seed,
-        Outcome outcome,
-        Readings readings,
+        Outcome outcome, boolean hasGap, Readings readings,
         Optional<OperationResult> incomplete,
-        Optional<RecoverySummary> recovery) {
+        Optional<RecoverySummary> recovery, List<Breakdown> breakdowns) {
 
-    /// An inconclusive run has measured something other than what was asked.
+    
     public Reading reading(MetricId metric) {
-        return outcome == Outcome.INCONCLUSIVE ? Reading.unmeasured() : readings.of(metric);
+        return hasGap ? Reading.unmeasured() : readings.of(metric);
     }
 
     /// Returns the number for a table, or NaN if the run has not measured the metric.
     public double valueOf(MetricId metric) {
-        return outcome == Outcome.INCONCLUSIVE ? Double.NaN : readings.valueOf(metric);
+        return hasGap ? Double.NaN : readings.valueOf(metric);
     }
 
     public boolean staysDown() {

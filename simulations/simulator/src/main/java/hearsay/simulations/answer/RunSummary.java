@@ -1,5 +1,6 @@
 package hearsay.simulations.answer;
 
+import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Evidence;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
@@ -30,6 +31,8 @@ import java.util.stream.Stream;
 /// @param missedFailover why no replica took over, if one should have
 /// @param staleMaster the stale master that acknowledged the lost writes, if there was one
 /// @param emptyRestarts masters that restarted empty before a replica took over
+/// @param hasEmptiedShard whether a master went on without any of the writes that it had
+///   acknowledged
 /// @param remedies ideas that no run has tried, as sentence fragments
 /// @param alarms sentences about bad outcomes that no invariant forbids
 /// @param lacksFailover whether a lost master was never replaced
@@ -48,8 +51,7 @@ public record RunSummary(
         String clientLoad,
         Optional<MissedFailover> missedFailover,
         Optional<StaleMaster> staleMaster,
-        List<EmptyRestartDetector.EmptyRestart> emptyRestarts,
-        List<String> remedies,
+        List<EmptyRestartDetector.EmptyRestart> emptyRestarts, boolean hasEmptiedShard, List<String> remedies,
         Verdict verdict,
         List<String> alarms,
         boolean lacksFailover,
@@ -85,16 +87,24 @@ public record RunSummary(
     }
 
     public Readings readings(List<Metric> metrics) {
-        return new Readings(metrics, evidence, verdict::breaches);
+        return new Readings(metrics, evidence, this::readUnreported);
+    }
+
+    /// Only a world with a capacity reports the shards that stay down by itself.
+    private Reading readUnreported(MetricId metric) {
+        if (!metric.equals(MetricId.SHARDS_DOWN) || !evidence.contains(Evidence.REQUESTS))
+            return verdict.breaches(metric);
+        return Reading.exact(verdict.endsInOutage() ? Math.max(1, outages.stream().filter(Outage::isOngoing).map(Outage::shard).distinct().count()) : 0);
+    }
+
+    public List<Breakdown> breakdowns() {
+        return Stream.of(Breakdown.values()).filter(each -> each.occursIn(this)).toList();
     }
 
     RunRow toRow(List<Metric> metrics) {
         return new RunRow(
                 seed,
-                verdict.outcome(),
-                readings(metrics),
-                verdict.incompleteOperation(),
-                recovery);
+                verdict.outcome(), verdict.hasGap(), readings(metrics), verdict.incompleteOperation(), recovery, breakdowns());
     }
 
     public static RunSummary of(RunResult result) {
@@ -136,16 +146,14 @@ public record RunSummary(
                 ClientLoad.of(result),
                 missedFailover,
                 staleMaster,
-                emptyRestarts,
-                ideas,
+                emptyRestarts, EmptyRestartDetector.hasEmptiedShard(result), ideas,
                 Verdict.of(
                         result,
                         RunDoubts.of(result),
                         hasProblems,
                         MetricId.OUTAGE.read(result.metrics()).isNever()),
                 alarms,
-                MetricId.FAILOVER.read(result.metrics()).isNever()
-                        || MetricId.LONGEST_FAILOVER.read(result.metrics()).isNever(),
+                MetricId.FAILOVER.read(result.metrics()).isNever(),
                 Stream.of(Evidence.values()).filter(each -> has(result, each)).toList(),
                 MemoryFindings.of(result),
                 result.load().map(LoadReport::summary),

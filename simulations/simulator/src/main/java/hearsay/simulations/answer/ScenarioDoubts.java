@@ -1,5 +1,8 @@
 package hearsay.simulations.answer;
 
+import hearsay.simulations.syntax.FaultFormatter;
+import hearsay.simulations.fault.ScheduledFault;
+import hearsay.simulations.check.Evidence;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
@@ -18,7 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Collects the doubts about all runs of a scenario together, and about its limits.
+/// Collects the doubts about all runs of a scenario together.
 final class ScenarioDoubts {
     private static final Doubt IDEAL_CLIENT =
             Kind.IDEAL_CLIENT.of(
@@ -38,50 +41,18 @@ final class ScenarioDoubts {
     static List<Doubt> of(
             Scenario scenario,
             List<Verdict> runs,
-            List<RunRow> rows,
             int plannedCount,
             Verdict all) {
         var found = new ScenarioDoubts(scenario, runs, all);
-        List<Verdict> conclusive = runs.stream().filter(run -> !run.isInconclusive()).toList();
-        found.judgeCoverage(conclusive.size(), runs.size(), plannedCount);
+        if (runs.size() < plannedCount)
+            found.doubts.add(Kind.NO_RESULT.of("Only %s of %s runs were made.".formatted(runs.size(), plannedCount)));
         found.addUndecidedChecks();
-        all.limits().forEach(limit -> found.doubts.addAll(limit.doubts()));
-        found.addWarnings(Verdict.ofAll(conclusive));
-        found.addMissedGoals(rows);
+        all.limits().forEach(limit -> limit.doubt().ifPresent(found.doubts::add));
+        found.addMissedFaults(Verdict.ofAll(runs.stream().filter(run -> !run.hasGap()).toList()));
+        found.judgeUnobservedFaults();
         found.addLibraries();
         found.dropWhollyUntestedRules();
         return found.doubts;
-    }
-
-    /// Returns the reasons why a scenario may meet a limit too easily.
-    static List<Doubt> about(Limit limit, Scenario scenario) {
-        if (!limit.metric().equals(MetricId.AVAILABILITY)
-                || scenario.schedule().healthyTime().isEmpty()) return List.of();
-        return List.of(
-                Kind.EARLY_END.about(
-                        limit.metric().name(),
-                        "These runs end when they are healthy, so their availability depends on their length. Limit the outage, or set ends-when-healthy=off."));
-    }
-
-    /// Inconclusive runs are only a warning if one conclusive run is enough.
-    private void judgeCoverage(int conclusiveCount, int runCount, int plannedCount) {
-        List<Doubt> gaps = Doubts.at(Level.INCONCLUSIVE, doubts);
-        if (!gaps.isEmpty() && conclusiveCount > 0 && !scenario.criteria().needsAllConclusive()) {
-            doubts.removeAll(gaps);
-            int count = runCount - conclusiveCount;
-            doubts.add(
-                    Kind.INCONCLUSIVE_RUN.of(
-                            "%s of %s runs %s inconclusive: %s To require all runs, set conclusive = all."
-                                    .formatted(
-                                            count,
-                                            runCount,
-                                            count == 1 ? "is" : "are",
-                                            String.join(" ", Doubts.texts(gaps)))));
-        }
-        if (runCount < plannedCount)
-            doubts.add(
-                    Kind.NO_RESULT.of(
-                            "Only %s of %s runs were made.".formatted(runCount, plannedCount)));
     }
 
     private void addUndecidedChecks() {
@@ -98,24 +69,29 @@ final class ScenarioDoubts {
         }
     }
 
-    private void addWarnings(Verdict conclusive) {
-        for (FaultResult fault : conclusive.faults())
-            if (fault.hits() == 0)
-                doubts.add(
-                        Kind.NO_EFFECT.about(
-                                fault.fault(),
-                                fault.describeMiss()
-                                        + " Change the scenario so that it hits, or remove it."));
-        for (OperationResult operation : conclusive.operations())
+    /// A fault may miss with some seeds, but it must have an effect with one of them.
+    private void addMissedFaults(Verdict runsWithoutGap) {
+        for (FaultResult fault : runsWithoutGap.faults())
+            if (fault.hits() == 0 && fault.needsEffect())
+                doubts.add(Kind.MISSING_FAULT.about(fault.fault(), fault.describeMiss()));
+        for (OperationResult operation : runsWithoutGap.operations())
             if (!operation.isCompleted()) doubts.add(operation.toDoubt());
-        // The answer reports such a failure itself. Only the level all needs a name to reject it
-        // by.
-        if (conclusive.hasAllowedFailure()
-                && all.violated().isEmpty()
-                && scenario.criteria().rejects(Kind.ALLOWED_FAILURE))
-            doubts.add(
-                    Kind.ALLOWED_FAILURE.of(
-                            "A run had a failure that violates no invariant. Remove its cause, or accept it."));
+    }
+
+    /// A fault after the last request is right only if something other than the clients judges it.
+    private void judgeUnobservedFaults() {
+        boolean asksAboutData =
+                !scenario.requiredInvariants().isEmpty()
+                        || scenario.criteria().limits().stream()
+                                .anyMatch(limit -> limit.metric().needs() != Evidence.REQUESTS);
+        if (asksAboutData || scenario.hasSteps()) return;
+        List<String> optional = scenario.faults().stream().filter(ScheduledFault::isOptional).map(FaultFormatter::summary).toList();
+        doubts.replaceAll(doubt ->
+                doubt.kind() == Kind.UNOBSERVED_FAULT && !optional.contains(doubt.subject())
+                        ? Kind.MISSING_LOAD.about(
+                                doubt.subject(),
+                                doubt.text() + " Let the workloads run for longer. If only the data matters, add the limit \"lost writes = 0\".")
+                        : doubt);
     }
 
     private void addLibraries() {
@@ -136,18 +112,6 @@ final class ScenarioDoubts {
                                 "Clients that retry handle their connections like %s. Another library may not recover where this one does."
                                         .formatted(title)))
                 .forEach(doubts::add);
-    }
-
-    private void addMissedGoals(List<RunRow> rows) {
-        if (all.outcome() == Outcome.VIOLATED) return;
-        for (Limit goal : Study.of(scenario).map(study -> study.goals(scenario)).orElse(List.of()))
-            if (LimitCheck.of(goal, Criteria.NONE, rows, rows.size(), List.of()).outcome()
-                    == Outcome.VIOLATED)
-                doubts.add(
-                        Kind.MISSED_GOAL.about(
-                                goal.text(),
-                                "The study's goal '%s' is missed. Try other values, or set your own limit on it."
-                                        .formatted(goal.text())));
     }
 
     /// Rules that no run has called at all are [Kind#UNUSED_RULES], or not the subject of this

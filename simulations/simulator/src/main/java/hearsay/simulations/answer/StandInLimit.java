@@ -62,7 +62,6 @@ final class StandInLimit {
                 detail,
                 Optional.empty(),
                 OptionalInt.empty(),
-                List.of(),
                 false);
     }
 }

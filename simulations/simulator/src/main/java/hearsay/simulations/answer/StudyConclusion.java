@@ -196,8 +196,7 @@ public record StudyConclusion(
     private Optional<String> describeRestartDelay() {
         if (runs.stream().anyMatch(RunSummary::lacksFailover)) return Optional.empty();
         return rows.stream()
-                .flatMap(run ->
-                        Stream.of(MetricId.FAILOVER, MetricId.LONGEST_FAILOVER).map(run::valueOf))
+                .map(run -> run.valueOf(MetricId.FAILOVER))
                 .filter(Double::isFinite)
                 .max(Double::compare)
                 .map(millis ->

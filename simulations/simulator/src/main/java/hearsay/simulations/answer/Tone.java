@@ -12,7 +12,7 @@ public enum Tone {
     public static Tone of(Outcome outcome) {
         return switch (outcome) {
             case PASSED -> GOOD;
-            case UNDECIDED, INCONCLUSIVE -> CAUTION;
+            case UNDECIDED -> CAUTION;
             case VIOLATED -> BAD;
         };
     }

@@ -12,7 +12,7 @@ import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.doubt.Doubt.Level;
 import hearsay.simulations.doubt.Doubts;
 import hearsay.simulations.doubt.Settlement;
-import hearsay.simulations.doubt.StrictLevel;
+
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.scenario.FaultResult;
@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 /// @param endsInOutage whether a shard still refused writes when the clients stopped
 /// @param limits the result of each limit; none in the verdict on one run among several
 /// @param doubts all reasons why the answer may mean less than it seems to, the most serious first
-/// @param rejected the doubts that fail the strict level `all`; none in the verdict on one run
+/// @param rejected the doubts that strict mode rejects; none in the verdict on one run
 ///   among several
 public record Verdict(
         List<InvariantResult> failures,
@@ -88,10 +88,9 @@ public record Verdict(
             int plannedCount,
             Scenario scenario,
             Settlement settlement) {
-        Verdict all =
-                ofAll(runs).with(List.of(), checkLimits(scenario, rows, plannedCount, settlement));
+        Verdict all = ofAll(runs).with(List.of(), checkLimits(scenario, rows, plannedCount, settlement));
         return all.withDoubts(
-                settlement.applyTo(ScenarioDoubts.of(scenario, runs, rows, plannedCount, all)),
+                settlement.applyTo(ScenarioDoubts.of(scenario, runs, plannedCount, all)),
                 scenario.criteria());
     }
 
@@ -103,7 +102,8 @@ public record Verdict(
     }
 
     /// Combines variants among which the user chooses. The limits are those of the best one, and
-    /// any other problem counts in all. A warning cannot change the choice if only variants that
+    /// any other problem counts in all, except an operation that a rejected variant could not
+    /// complete. A warning cannot change the choice if only variants that
     /// fail anyway have it.
     public static Verdict ofChoice(List<Verdict> variants) {
         Verdict best = Collections.min(variants, Comparator.comparing(Verdict::outcome));
@@ -112,6 +112,8 @@ public record Verdict(
         for (Verdict variant : variants)
             if (variant.outcome() != Outcome.VIOLATED || best.outcome() != Outcome.PASSED)
                 moot.removeAll(variant.doubts);
+        if (best.outcome() == Outcome.PASSED && !best.limits.isEmpty())
+            all.doubts.stream().filter(doubt -> doubt.kind() == Kind.INCOMPLETE_OPERATION).forEach(moot::add);
         return all.with(all.doubts, best.limits).without(moot);
     }
 
@@ -127,7 +129,7 @@ public record Verdict(
         List<LimitResult> judged = new ArrayList<>();
         for (LimitResult limit : limits) {
             boolean isMet = limit.isVacuous() && tested.contains(limit.limit());
-            if (isMet) remaining.removeAll(limit.doubts());
+            if (isMet) limit.doubt().ifPresent(remaining::remove);
             judged.add(isMet ? limit.asMet() : limit);
         }
         return with(remaining, judged);
@@ -142,7 +144,7 @@ public record Verdict(
                 limits);
     }
 
-    /// Leaves out doubts that other runs have settled, unless a strict level has rejected them.
+    /// Leaves out doubts that other runs have settled, unless strict mode has rejected them.
     public Verdict without(Collection<Doubt> settled) {
         return with(
                 doubts.stream()
@@ -151,17 +153,9 @@ public record Verdict(
                 limits);
     }
 
-    public boolean missesGoal() {
-        return doubts.stream().anyMatch(doubt -> doubt.kind() == Doubt.Kind.MISSED_GOAL);
-    }
-
-    /// Adds doubts, and judges them. Below the level `all`, a warning can fail only its own limit.
+    /// Adds doubts, and judges them.
     public Verdict withDoubts(List<Doubt> further, Criteria criteria) {
-        Stream<Doubt> failing =
-                further.stream()
-                        .filter(doubt ->
-                                criteria.strict() == StrictLevel.ALL
-                                        && criteria.rejects(doubt.kind()));
+        Stream<Doubt> failing = further.stream().filter(doubt -> criteria.rejects(doubt.kind()));
         return with(
                 Stream.concat(doubts.stream(), further.stream()).toList(),
                 Stream.concat(rejected.stream(), failing).toList(),
@@ -178,8 +172,7 @@ public record Verdict(
                             limit,
                             Study.criteriaFor(limit, scenario),
                             rows,
-                            plannedCount,
-                            ScenarioDoubts.about(limit, scenario));
+                            plannedCount);
             boolean isLeftToCampaign =
                     criteria.isReplay()
                             && limit.allowedShare().isPresent()
@@ -189,6 +182,9 @@ public record Verdict(
         for (ImpliedLimit implied : ImpliedLimit.values())
             implied.check(criteria, rows).ifPresent(results::add);
         StandInLimit.check(scenario).ifPresent(results::add);
+        if (!criteria.limits().isEmpty() || !results.isEmpty())
+            for (Breakdown breakdown : Breakdown.values())
+                breakdown.check(criteria.limits(), rows).ifPresent(results::add);
         results.replaceAll(result ->
                 settlement.objectionTo(result.limit()).map(result::undecidedIfMet).orElse(result));
         return results;
@@ -289,10 +285,11 @@ public record Verdict(
 
     public Outcome outcome() {
         if (!violated().isEmpty() || hasLimit(Outcome.VIOLATED)) return Outcome.VIOLATED;
-        if (isInconclusive()) return Outcome.INCONCLUSIVE;
-        return failures.isEmpty() && rejected.isEmpty() && !hasLimit(Outcome.UNDECIDED)
-                ? Outcome.PASSED
-                : Outcome.UNDECIDED;
+        // In a sweep, the limit of another setting may be undecided.
+        boolean lacksEvidence = doubts(Level.UNDECIDED).stream().anyMatch(doubt -> doubt.kind() != Kind.UNDECIDED_LIMIT);
+        return lacksEvidence || !failures.isEmpty() || !rejected.isEmpty() || hasLimit(Outcome.UNDECIDED)
+                ? Outcome.UNDECIDED
+                : Outcome.PASSED;
     }
 
     private boolean hasLimit(Outcome outcome) {
@@ -308,13 +305,19 @@ public record Verdict(
         return doubts(Level.WARNING).stream().map(Doubt::describe).toList();
     }
 
-    public boolean isInconclusive() {
-        return !doubts(Level.INCONCLUSIVE).isEmpty();
+    /// Returns whether the runs have tried something other than what was asked.
+    public boolean hasGap() {
+        return !Doubts.gaps(doubts).isEmpty();
     }
 
-    /// Returns the texts of the doubts that make the result inconclusive.
+    /// Returns a sentence for each thing that the runs were to try, but did not.
     public List<String> gaps() {
-        return Doubts.texts(doubts(Level.INCONCLUSIVE));
+        return Doubts.texts(Doubts.gaps(doubts));
+    }
+
+    /// Returns the reasons for an undecided verdict, the most serious first.
+    public List<String> whyUndecided() {
+        return Doubts.texts(Stream.concat(doubts(Level.UNDECIDED).stream(), rejected.stream()).toList());
     }
 
     public boolean has(Kind kind) {
@@ -325,7 +328,7 @@ public record Verdict(
     public Optional<String> acceptAdvice() {
         if (rejected.isEmpty()) return Optional.empty();
         return Optional.of(
-                "The strict level all fails on every warning. If one is intended, name it with --accept, or in the scenario: accept = %s."
+                "Strict mode rejects every warning. If one is intended, name it with --accept, or in the scenario: accept = %s."
                         .formatted(rejectedNames()));
     }
 
@@ -422,7 +425,7 @@ public record Verdict(
         var json =
                 new JsonObject()
                         .put("outcome", outcome().label())
-                        .put("inconclusiveBecause", gaps())
+                        .put("undecidedBecause", outcome() == Outcome.UNDECIDED ? whyUndecided() : List.of())
                         .put("violated", violated())
                         .put("undecided", undecided())
                         .put("held", held)

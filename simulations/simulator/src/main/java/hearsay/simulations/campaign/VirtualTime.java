@@ -46,7 +46,7 @@ public final class VirtualTime {
     /// @param scenario a file or a catalogue name; its classes are loaded from the test's class
     ///   path
     /// @throws AssertionError if an invariant is violated, a limit is not met or a run is
-    ///   inconclusive; the message has the details and the replay command
+    ///   undecided; the message has the details and the replay command
     /// @throws hearsay.simulations.syntax.InvalidScenarioException if the scenario is invalid
     public static void check(String scenario, int seeds) {
         checkSeeds(scenario, seeds, null);
@@ -64,7 +64,7 @@ public final class VirtualTime {
     }
 
     /// @param cause what the assertion threw; null if an invariant failed, or the run is
-    ///   inconclusive
+    ///   undecided
     private record Failure(RunResult result, @Nullable Throwable cause) {}
 
     private static void checkSeeds(
@@ -72,19 +72,14 @@ public final class VirtualTime {
         if (seeds < 1)
             throw new IllegalArgumentException("seeds must be at least 1, but was " + seeds);
         Scenario found = ScenarioCatalogue.find(scenario, new TreeMap<>());
-        Scenario parsed =
-                (assertion == null ? found : found.withCommandLog())
-                        .withCriteria(Criteria.ALL_CONCLUSIVE.with(found.criteria()));
+        Scenario parsed = assertion == null ? found : found.withCommandLog();
         var failures = new ConcurrentSkipListMap<Long, Failure>();
         Variant variant =
                 Variant.of(parsed, SeedRange.of(1, seeds))
                         .simulatedBy(seed -> {
                             RunResult run = ScenarioRun.of(parsed.withoutCriteria(), seed);
                             SeedResult summary = SeedResult.of(run);
-                            Outcome outcome = summary.verdict().outcome();
-                            if (outcome != Outcome.INCONCLUSIVE
-                                    || parsed.criteria().needsAllConclusive())
-                                findFailure(run, outcome, assertion)
+                            findFailure(run, summary.verdict().outcome(), assertion)
                                         .ifPresent(failure -> failures.put(seed, failure));
                             return summary;
                         });

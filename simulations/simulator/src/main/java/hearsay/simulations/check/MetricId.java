@@ -41,7 +41,7 @@ public record MetricId(String name, Unit unit, Direction worse, Evidence needs) 
     // spotless:off
     // Failovers.
     public static final MetricId FAILOVER              = register(MILLIS,    HIGH, WHOLE_RUN,   "failover");
-    public static final MetricId LONGEST_FAILOVER      = register(MILLIS,    HIGH, WHOLE_RUN,   "longest failover");
+    public static final MetricId FIRST_FAILOVER        = register(MILLIS,    HIGH, WHOLE_RUN,   "first failover");
     public static final MetricId TIME_TO_FIRST_WRITE   = register(MILLIS,    HIGH, WHOLE_RUN,   "time to first write");
     public static final MetricId FAILOVERS             = register(COUNT,     HIGH, WHOLE_RUN,   "failovers");
     public static final MetricId NEEDLESS_FAILOVERS    = register(COUNT,     HIGH, WHOLE_RUN,   "needless failovers");

@@ -56,7 +56,7 @@ public final class Readings {
 
     /// Runs leave out the metrics that would only repeat another one.
     private Reading derive(MetricId id) {
-        if (id.equals(MetricId.LONGEST_FAILOVER)) return MetricId.FAILOVER.read(metrics);
+        if (id.equals(MetricId.FIRST_FAILOVER)) return MetricId.FAILOVER.read(metrics);
         Reading lost = MetricId.LOST_WRITES.read(metrics);
         if (LOSS_AGES.contains(id) && lost.high() == 0) return Reading.notNeeded();
         if (!LOSS_COUNTS.contains(id) || !lost.hasValue()) return unreported.apply(id);
@@ -75,7 +75,7 @@ public final class Readings {
 
     /// Returns the released label that says whether the run has the time of a failover.
     public String failoverState() {
-        Reading failover = of(MetricId.LONGEST_FAILOVER);
+        Reading failover = of(MetricId.FAILOVER);
         if (failover.isNever()) return "never";
         if (!failover.needed()) return "not needed";
         return failover.hasValue() ? "measured" : "not measured";

@@ -15,13 +15,11 @@ public record Doubt(Kind kind, String subject, String text) {
 
     /// The weight of a doubt, in descending order.
     public enum Level {
-        /// The runs lacked something that the scenario set out to try.
-        INCONCLUSIVE,
-        /// A limit, a step or an invariant lacks its evidence.
+        /// The runs did not do what was asked, or their evidence does not decide.
         UNDECIDED,
-        /// Something in these runs could change this answer.
+        /// Something that the runs cannot show could change this answer.
         WARNING,
-        /// A statement that is true of every such run.
+        /// A statement on what was run, which does not weaken the answer.
         ASSUMPTION;
 
         public String keyword() {
@@ -32,45 +30,32 @@ public record Doubt(Kind kind, String subject, String text) {
     /// The names of doubts, in the order in which an answer lists them. CONTRIBUTING.md says how to
     /// add one.
     public enum Kind {
-        NO_RESULT(Level.INCONCLUSIVE),
-        MISSING_FAULT(Level.INCONCLUSIVE),
-        MISSING_LOAD(Level.INCONCLUSIVE),
-        REJECTED_COMMAND(Level.INCONCLUSIVE),
-        UNEXERCISED_INVARIANT(Level.INCONCLUSIVE),
-        UNUSED_RULES(Level.INCONCLUSIVE),
-
+        NO_RESULT(Level.UNDECIDED),
+        MISSING_FAULT(Level.UNDECIDED),
+        MISSING_LOAD(Level.UNDECIDED),
+        REJECTED_COMMAND(Level.UNDECIDED),
+        UNEXERCISED_INVARIANT(Level.UNDECIDED),
+        UNUSED_RULES(Level.UNDECIDED),
+        UNUSED_DURATION(Level.UNDECIDED),
+        INCOMPLETE_OPERATION(Level.UNDECIDED),
         UNDECIDED_LIMIT(Level.UNDECIDED),
         UNDECIDED_CHECK(Level.UNDECIDED),
 
-        NO_EFFECT(Level.WARNING),
-        UNOBSERVED_FAULT(Level.WARNING),
-        INCOMPLETE_OPERATION(Level.WARNING),
-        INCONCLUSIVE_RUN(Level.WARNING),
-        ALLOWED_FAILURE(Level.WARNING),
-        MISSED_GOAL(Level.WARNING),
-        WEAK_LIMIT(Level.WARNING),
-        EARLY_END(Level.WARNING),
-        LATER_FAILOVER(Level.WARNING),
         FEW_SEEDS(Level.WARNING),
         HIDDEN_LOSS(Level.WARNING),
         UNCHECKED_INVARIANT(Level.WARNING),
-        WEAK_STEP(Level.WARNING),
-        UNTESTED_RULE(Level.WARNING),
-        IDENTICAL_RUNS(Level.WARNING),
         NARROW_MARGIN(Level.WARNING),
-        UNLIMITED_NODE(Level.WARNING),
-        UNUSED_DURATION(Level.WARNING),
         BUSY_NODE(Level.WARNING),
         MISSED_PEAK(Level.WARNING),
         IGNORED_DIRECTIVE(Level.WARNING),
-        MODEL_DIFFERENCE(Level.WARNING),
-        MISSING_INCLUDE(Level.WARNING),
-        REPLACED_SETTING(Level.WARNING),
         INCOMPLETE_COPY(Level.WARNING),
+        WEAK_STEP(Level.WARNING),
+        REPLACED_SETTING(Level.WARNING),
         AMBIGUOUS_PORT(Level.WARNING),
-        DEVELOPMENT_BUILD(Level.WARNING),
-        EARLIER_RELEASE(Level.WARNING),
 
+        UNOBSERVED_FAULT(Level.ASSUMPTION),
+        UNTESTED_RULE(Level.ASSUMPTION),
+        IDENTICAL_RUNS(Level.ASSUMPTION),
         SCALED_LOAD(Level.ASSUMPTION),
         UNLIKE_COPY(Level.ASSUMPTION),
         ADDITION(Level.ASSUMPTION),
@@ -91,6 +76,15 @@ public record Doubt(Kind kind, String subject, String text) {
 
         public Level level() {
             return level;
+        }
+
+        /// Returns whether a run with this doubt has tried something other than what was asked, so
+        /// that its metrics must not count.
+        public boolean isGap() {
+            return switch (this) {
+                case NO_RESULT, MISSING_FAULT, MISSING_LOAD, REJECTED_COMMAND, UNEXERCISED_INVARIANT, UNUSED_RULES -> true;
+                default -> false;
+            };
         }
 
         /// Parses the name of a warning. No other doubt can be accepted.
@@ -128,7 +122,7 @@ public record Doubt(Kind kind, String subject, String text) {
         return kind == other.kind && subject.equals(other.subject);
     }
 
-    /// Returns the text after its level and name: `Warning (no-effect): The fault …`.
+    /// Returns the text after its level and name: `Warning (busy-node): Commands blocked …`.
     public String describe() {
         String level = level().name().charAt(0) + level().keyword().substring(1);
         return "%s (%s): %s".formatted(level, kind.keyword(), text);

@@ -21,6 +21,11 @@ public final class Doubts {
         return doubts.stream().filter(doubt -> doubt.level() == level).toList();
     }
 
+    /// Returns the doubts for which [Kind#isGap] is true.
+    public static List<Doubt> gaps(List<Doubt> doubts) {
+        return doubts.stream().filter(doubt -> doubt.kind().isGap()).toList();
+    }
+
     public static List<String> texts(List<Doubt> doubts) {
         return doubts.stream().map(Doubt::text).toList();
     }

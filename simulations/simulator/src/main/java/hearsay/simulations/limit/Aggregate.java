@@ -14,7 +14,9 @@ import java.util.stream.Stream;
 /// @param prefix that word and a space; "" for the median
 public record Aggregate(String prefix) {
 
-    static final Aggregate UNNAMED = new Aggregate("");
+    /// Stands for each run by itself, which only a [Limit] can judge.
+    static final Aggregate EVERY_RUN = new Aggregate("every run ");
+
     public static final Aggregate MAXIMUM = new Aggregate("most ");
     public static final Aggregate MINIMUM = new Aggregate("least ");
     static final Aggregate SUM = new Aggregate("all ");
@@ -76,6 +78,7 @@ public record Aggregate(String prefix) {
             case "most" -> "maximum";
             case "least" -> "minimum";
             case "all" -> "sum";
+ case "every run" -> "worst value";
             case "share" -> "mean";
             case "" -> "median";
             default -> prefix.strip();

@@ -1,7 +1,8 @@
 package hearsay.simulations.limit;
 
 import hearsay.simulations.doubt.Doubt.Kind;
-import hearsay.simulations.doubt.StrictLevel;
+import hearsay.simulations.doubt.Doubt.Level;
+import hearsay.simulations.doubt.StrictMode;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.text.Typography;
@@ -19,37 +20,18 @@ import java.util.stream.Stream;
 ///
 /// @param confidence with which the seeds must establish each limit; empty to judge only the runs
 ///   that were made
-/// @param accepted the warnings that fail no strict level
-/// @param conclusive empty for the default of the caller
+/// @param isStrict whether a warning makes the answer undecided
+/// @param accepted the warnings that strict mode allows
 /// @param isReplay whether the run is one seed of a campaign, which cannot speak for the others
 public record Criteria(
         List<Limit> limits,
         OptionalDouble confidence,
-        StrictLevel strict,
+        boolean isStrict,
         List<Kind> accepted,
-        Optional<Conclusive> conclusive,
         boolean isReplay) {
 
     public static final Criteria NONE =
-            new Criteria(List.of(), OptionalDouble.empty(), false, Optional.empty());
-
-    public static final Criteria STRICT =
-            new Criteria(List.of(), OptionalDouble.empty(), true, Optional.empty());
-
-    public static final Criteria ALL_CONCLUSIVE =
-            new Criteria(List.of(), OptionalDouble.empty(), false, Optional.of(Conclusive.ALL));
-
-    /// The runs that must be conclusive for the whole to be.
-    public enum Conclusive {
-        ANY,
-        ALL;
-
-        public static Conclusive parse(String text) {
-            for (Conclusive value : values())
-                if (value.name().equalsIgnoreCase(text.strip())) return value;
-            throw new IllegalArgumentException("'%s' is neither all nor any".formatted(text));
-        }
-    }
+            new Criteria(List.of(), OptionalDouble.empty(), false, List.of());
 
     public Criteria {
         limits = List.copyOf(limits);
@@ -57,26 +39,8 @@ public record Criteria(
     }
 
     public Criteria(
-            List<Limit> limits,
-            OptionalDouble confidence,
-            StrictLevel strict,
-            List<Kind> accepted,
-            Optional<Conclusive> conclusive) {
-        this(limits, confidence, strict, accepted, conclusive, false);
-    }
-
-    /// Creates criteria that accept no warning.
-    public Criteria(
-            List<Limit> limits,
-            OptionalDouble confidence,
-            boolean isStrict,
-            Optional<Conclusive> conclusive) {
-        this(
-                limits,
-                confidence,
-                isStrict ? StrictLevel.STRICT : StrictLevel.OFF,
-                List.of(),
-                conclusive);
+            List<Limit> limits, OptionalDouble confidence, boolean isStrict, List<Kind> accepted) {
+        this(limits, confidence, isStrict, accepted, false);
     }
 
     /// Reads the top level of a scenario, and reports mistakes to its errors.
@@ -84,12 +48,8 @@ public record Criteria(
         return new Criteria(
                 readEach(root, "limits", Limit::parse),
                 root.read("confidence", OptionalDouble.empty(), Criteria::parseConfidence),
-                root.read("strict", StrictLevel.OFF, StrictLevel::parse),
-                readEach(root, "accept", Kind::parseWarning),
-                root.read(
-                        "conclusive",
-                        Optional.empty(),
-                        text -> Optional.of(Conclusive.parse(text))));
+                root.flag("strict", false),
+                readEach(root, "accept", Kind::parseWarning));
     }
 
     private static <T> List<T> readEach(
@@ -124,18 +84,18 @@ public record Criteria(
         return new Criteria(
                 Stream.concat(limits.stream(), other.limits.stream()).distinct().toList(),
                 other.confidence.isPresent() ? other.confidence : confidence,
-                strict.max(other.strict),
+                isStrict || other.isStrict,
                 Stream.concat(accepted.stream(), other.accepted.stream()).toList(),
-                other.conclusive.or(() -> conclusive),
+                
                 isReplay || other.isReplay);
     }
 
     public Criteria withLimits(List<Limit> newLimits) {
-        return new Criteria(newLimits, confidence, strict, accepted, conclusive, isReplay);
+        return new Criteria(newLimits, confidence, isStrict, accepted, isReplay);
     }
 
     public Criteria withoutConfidence() {
-        return new Criteria(limits, OptionalDouble.empty(), strict, accepted, conclusive, isReplay);
+        return new Criteria(limits, OptionalDouble.empty(), isStrict, accepted, isReplay);
     }
 
     /// Returns each default, unless one of these limits bounds the same side of its metric.
@@ -151,34 +111,26 @@ public record Criteria(
                                         == other.bound().excludesHighValues());
     }
 
-    public Criteria atLeast(StrictLevel level) {
-        return new Criteria(limits, confidence, strict.max(level), accepted, conclusive, isReplay);
-    }
-
     /// Returns criteria under which no warning changes an outcome.
     public Criteria lenient() {
-        return new Criteria(limits, confidence, StrictLevel.OFF, accepted, conclusive, isReplay);
+        return new Criteria(limits, confidence, false, accepted, isReplay);
     }
 
-    /// Applies the level of the environment. Strict mode concerns only limits, so criteria without
-    /// any stay as they are.
-    public Criteria withRequestedLevel() {
-        StrictLevel level = StrictLevel.requested();
-        return level == StrictLevel.STRICT && limits.isEmpty() ? this : atLeast(level);
+    /// Applies the strict mode of the environment.
+    public Criteria withRequestedStrictness() {
+        return new Criteria(limits, confidence, isStrict || StrictMode.isRequested(), accepted, isReplay);
     }
 
     public Criteria forReplay() {
-        return new Criteria(limits, confidence, strict, accepted, conclusive, true);
+        return new Criteria(limits, confidence, isStrict, accepted, true);
     }
 
     /// Returns whether a doubt of this kind prevents a pass.
     public boolean rejects(Kind kind) {
-        return strict.rejects(kind) && !accepted.contains(kind);
+        return isStrict && kind.level() == Level.WARNING && !accepted.contains(kind);
     }
 
-    public boolean needsAllConclusive() {
-        return conclusive.equals(Optional.of(Conclusive.ALL));
-    }
+    
 
     /// Returns the options that are set, as a scenario writes them.
     public SortedMap<String, String> options() {
@@ -191,9 +143,7 @@ public record Criteria(
     private SortedMap<String, String> singleValuedOptions() {
         SortedMap<String, String> options = new TreeMap<>();
         confidence.ifPresent(level -> options.put("confidence", Double.toString(level)));
-        conclusive.ifPresent(runs -> options.put("conclusive", ScenarioSection.keyword(runs)));
-        if (strict != StrictLevel.OFF)
-            options.put("strict", strict == StrictLevel.ALL ? "all" : "true");
+        if (isStrict) options.put("strict", "true");
         return options;
     }
 

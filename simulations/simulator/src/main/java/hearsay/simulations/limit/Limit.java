@@ -1,5 +1,7 @@
 package hearsay.simulations.limit;
 
+import java.util.Comparator;
+import java.util.Collections;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Unit;
@@ -21,10 +23,17 @@ public record Limit(String text, Aggregate aggregate, MetricId metric, Bound bou
     public Judgement judge(List<Reading> readings) {
         List<Reading> needed = readings.stream().filter(Reading::needed).toList();
         if (needed.isEmpty()) return Judgement.UNDECIDED;
-        Judgement judgement = bound.judge(aggregate.of(needed));
+        Judgement judgement = bound.judge(statisticOf(needed));
         if (judgement != Judgement.HOLDS) return judgement;
-        Reading counted = aggregate.of(readings.stream().filter(this::counts).toList());
+        Reading counted = statisticOf(readings.stream().filter(this::counts).toList());
         return bound.judge(counted) == Judgement.HOLDS ? Judgement.HOLDS : Judgement.UNDECIDED;
+    }
+
+    /// Combines at least one reading into the one that the bound is about.
+    public Reading statisticOf(List<Reading> readings) {
+        return aggregate.equals(Aggregate.EVERY_RUN)
+                ? Collections.max(readings, Comparator.comparing(bound::judge))
+                : aggregate.of(readings);
     }
 
     /// A run that needed no failover counts only if it has waited for longer than the bound allows.
@@ -46,7 +55,8 @@ public record Limit(String text, Aggregate aggregate, MetricId metric, Bound bou
 
     /// Returns whether one run beyond the bound settles it, whatever further seeds give.
     public boolean isBrokenByOneRun() {
-        if (aggregate.equals(Aggregate.MINIMUM)) return bound.excludesLowValues();
+        if (aggregate.equals(Aggregate.EVERY_RUN)) return true;
+ if (aggregate.equals(Aggregate.MINIMUM)) return bound.excludesLowValues();
         return bound.excludesHighValues()
                 && (aggregate.equals(Aggregate.MAXIMUM)
                         || aggregate.equals(Aggregate.SUM)
@@ -60,38 +70,5 @@ public record Limit(String text, Aggregate aggregate, MetricId metric, Bound bou
                 || bound.limit() == 0;
     }
 
-    /// Returns why meeting this limit may mean less than its author thinks.
-    ///
-    /// @param hasRunsBeyond whether some run is beyond the bound
-    public Optional<String> findWeakness(boolean hasRunsBeyond) {
-        double quantile = aggregate.quantile().orElse(0.5);
-        boolean isAtGoodEnd =
-                metric.isLowWorse()
-                        ? quantile > 0.5 && bound.excludesLowValues()
-                        : quantile < 0.5 && bound.excludesHighValues();
-        if (isAtGoodEnd)
-            return Optional.of(
-                    "%s is at the good end of %s. Write p%s or worst for the bad runs"
-                            .formatted(
-                                    aggregate.name(),
-                                    metric.name(),
-                                    Share.formatPercent(1 - quantile)));
-        if (!hasRunsBeyond || !appliesToEachRun()) return Optional.empty();
-        if (aggregate.equals(Aggregate.UNNAMED))
-            return Optional.of(
-                    "it names no statistic over the runs, so only their median counts. Write %s before it for every run, or median to accept the others"
-                            .formatted(wordForEveryRun()));
-        if (List.of(Aggregate.MAXIMUM, Aggregate.MINIMUM, Aggregate.SUM).contains(aggregate))
-            return Optional.of(
-                    "only the %s counts. Write %s for every run"
-                            .formatted(aggregate.name(), wordForEveryRun()));
-        return Optional.empty();
-    }
-
-    private String wordForEveryRun() {
-        if (!bound.excludesHighValues()) return metric.isLowWorse() ? "worst" : "min";
-        if (!bound.excludesLowValues() || bound.limit() == 0)
-            return metric.isLowWorse() ? "max" : "worst";
-        return "min and max, in two limits,";
-    }
+    
 }

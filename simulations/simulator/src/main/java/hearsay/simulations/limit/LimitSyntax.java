@@ -26,6 +26,7 @@ public final class LimitSyntax {
     private static final Map<String, MetricId> ALIASES = Map.of(
             "downtime",       MetricId.OUTAGE,
             "failover time",  MetricId.FAILOVER,
+            "longest failover", MetricId.FAILOVER,
             "lost writes",    MetricId.LOST_WRITES,
             "p99 latency",    MetricId.P99_LATENCY,
             "p50 latency",    MetricId.MEDIAN_LATENCY,
@@ -41,6 +42,16 @@ public final class LimitSyntax {
 
     static Limit parse(String text) {
         Bound bound = Bound.parse(text);
+        Parts parts = split(bound);
+        return create(text, parts.statistic, parseMetric(parts.metric), bound);
+    }
+
+    /// The words before the comparison of a limit, in lower case.
+    ///
+    /// @param statistic "" if there is none
+    public record Parts(String statistic, String metric) {}
+
+    public static Parts split(Bound bound) {
         String words =
                 toWords(bound.metric())
                         .replaceAll("([0-9.]+)(?:st|nd|rd|th) percentile", "p$1")
@@ -52,14 +63,9 @@ public final class LimitSyntax {
         if (findMetric(words).isEmpty())
             for (Pattern form : FORMS) {
                 Matcher parts = form.matcher(words);
-                if (parts.matches())
-                    return create(
-                            text,
-                            parts.group("statistic"),
-                            parseMetric(parts.group("metric")),
-                            bound);
-            }
-        return create(text, "", parseMetric(words), bound);
+                if (parts.matches()) return new Parts(parts.group("statistic"), parts.group("metric"));
+ }
+ return new Parts("", words);
     }
 
     /// @throws IllegalArgumentException if no standard metric has this name
@@ -87,12 +93,27 @@ public final class LimitSyntax {
     }
 
     private static Limit create(String text, String statistic, MetricId metric, Bound bound) {
-        return new Limit(text.strip(), aggregateOf(statistic, metric), metric, bound.on(metric));
+        Bound onMetric = bound.on(metric);
+        // Here the sum is weaker than what most readers would expect.
+        if (statistic.equals("all") && onMetric.excludesLowValues() && !isZeroAtMost(onMetric))
+            throw new IllegalArgumentException(
+                    "'%s' is ambiguous; write sum in place of all, or leave the word out for every run".formatted(text.strip()));
+        return new Limit(text.strip(), statistic.isEmpty() ? everyRun(onMetric) : aggregateOf(statistic, metric), metric, onMetric);
+    }
+
+    /// Returns the statistic that meets a bound only if every run does.
+    private static Aggregate everyRun(Bound bound) {
+        if (!bound.excludesLowValues() || isZeroAtMost(bound)) return Aggregate.MAXIMUM;
+        return bound.excludesHighValues() ? Aggregate.EVERY_RUN : Aggregate.MINIMUM;
+    }
+
+    private static boolean isZeroAtMost(Bound bound) {
+        return bound.excludesHighValues() && bound.limit() == 0;
     }
 
     private static Aggregate aggregateOf(String statistic, MetricId metric) {
         return switch (statistic) {
-            case "" -> Aggregate.UNNAMED;
+            
             case "worst", "worst case" ->
                     metric.isLowWorse() ? Aggregate.MINIMUM : Aggregate.MAXIMUM;
             case "max", "maximum", "longest", "highest", "p100" -> Aggregate.MAXIMUM;

@@ -1,5 +1,6 @@
 package hearsay.simulations.metric;
 
+import java.util.stream.DoubleStream;
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
@@ -27,12 +28,12 @@ public final class FailoverMetrics {
         List<EventLogEntry> entries = service.entries();
         ShardHistory shards = service.shards();
         List<Double> durations = durationsMillis(shards);
-        double first = durations.isEmpty() ? Double.NaN : durations.getFirst();
+        double longest = durations.isEmpty() ? Double.NaN : Collections.max(durations);
         List<Metric> metrics = new ArrayList<>();
-        metrics.add(MetricId.FAILOVER.of(readTime(first, shards)));
+        metrics.add(MetricId.FAILOVER.of(readTime(longest, shards)));
         metrics.add(MetricId.TIME_TO_FIRST_WRITE.of(readFirstWrite(service, history)));
         if (durations.size() > 1)
-            metrics.add(MetricId.LONGEST_FAILOVER.of(readTime(Collections.max(durations), shards)));
+            metrics.add(MetricId.FIRST_FAILOVER.of(readTime(durations.getFirst(), shards)));
         metrics.add(MetricId.FAILOVERS.of(shards.failovers().size()));
         metrics.add(
                 MetricId.NEEDLESS_FAILOVERS.of(
@@ -71,16 +72,14 @@ public final class FailoverMetrics {
     }
 
     private static Reading readFirstWrite(ServiceHistory service, History history) {
-        var first =
+        double[] times =
                 service.shards().failovers().stream()
                         .filter(each -> each.failedNanos().isPresent())
-                        .findFirst();
-        double millis =
-                first.map(failover -> firstWriteMillis(failover, service.shards(), history))
-                        .orElse(Double.NaN);
+                        .mapToDouble(failover -> firstWriteMillis(failover, service.shards(), history))
+                        .toArray();
+        double millis = DoubleStream.of(times).filter(Double::isFinite).max().orElse(Double.NaN);
         boolean neverCame =
-                first.isPresent()
-                        && Double.isNaN(millis)
+                DoubleStream.of(times).anyMatch(Double::isNaN)
                         && service.ranges().stream()
                                 .anyMatch(range -> range.downtime().longest().isNever());
         return neverCame ? Reading.never(millis) : readTime(millis, service.shards());

@@ -1,5 +1,6 @@
 package hearsay.simulations.report;
 
+import hearsay.simulations.answer.Breakdown;
 import hearsay.simulations.answer.Harm;
 import hearsay.simulations.answer.Harms;
 import hearsay.simulations.answer.ImpliedLimit;
@@ -72,13 +73,14 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
 
         if (hasLimits()) sentences.addAll(isChoice() ? describeChoice() : List.of(describeCases()));
         describeHarm().ifPresent(sentences::add);
-        if (verdict.outcome() == Outcome.INCONCLUSIVE) sentences.add(verdict.gaps().getFirst());
+        if (verdict.outcome() == Outcome.UNDECIDED && (verdict.hasGap() || !hasLimits()))
+            verdict.whyUndecided().stream().findFirst().ifPresent(sentences::add);
         if (!hasLimits())
             sentences.add(
                     (isChoice()
                                     ? "No limit is set, so no setting is recommended."
                                     : "No limit is set.")
-                            + " Add one, such as \"worst outage < 10s\".");
+                            + " Add one, such as \"outage < 10s\".");
         return String.join(" ", sentences);
     }
 
@@ -351,10 +353,18 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
                 switch (verdict.outcome()) {
                     case PASSED ->
                             verdict.limits().isEmpty() ? "invariants held" : "meets all limits";
-                    case VIOLATED -> "LIMIT EXCEEDED";
-                    case UNDECIDED, INCONCLUSIVE -> verdict.outcome().label();
+                    case VIOLATED -> describeExceeded(candidate);
+                    case UNDECIDED -> verdict.outcome().label();
                 },
                 verdict.outcome());
+    }
+
+    /// The other cells of the row show only the written limits.
+    private static String describeExceeded(Candidate candidate) {
+        List<String> breakdowns = Stream.of(Breakdown.values()).map(Breakdown::label).toList();
+        boolean exceedsOthers = candidate.verdict().limits().stream()
+                .anyMatch(limit -> limit.outcome() == Outcome.VIOLATED && !breakdowns.contains(limit.limit()));
+        return exceedsOthers ? "LIMIT EXCEEDED" : candidate.harms().getFirst().kind().label();
     }
 
     private static Cell describe(LimitResult result) {
@@ -364,9 +374,7 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
                         .orElse(result.isVacuous() ? ": not needed" : "");
         return new Cell(
                 result.word()
-                        + (result.outcome() == Outcome.PASSED && result.warning().isPresent()
-                                ? ", with a warning"
-                                : "")
+                        
                         + value
                         + describeExceptions(result),
                 result.outcome());

@@ -32,7 +32,7 @@ public final class ResultJson {
     public static final String HASH_FORMAT = "hashFormat";
 
     /// Raised in each release in which some seed gets another hash or other metrics.
-    public static final int CURRENT_HASH_FORMAT = 7;
+    public static final int CURRENT_HASH_FORMAT = 8;
 
     /// The field that marks a saved run on real processes.
     public static final String REAL_TIME = "realTime";

@@ -51,7 +51,7 @@ public final class RunsCsv {
                                     .map(result -> result.state().status().label())
                                     .orElse(
                                             point.verdict().operations().isEmpty()
-                                                            || run.outcome() == Outcome.INCONCLUSIVE
+                                                            || run.hasGap()
                                                             || run.readings().ids().isEmpty()
                                                     ? ""
                                                     : "completed");

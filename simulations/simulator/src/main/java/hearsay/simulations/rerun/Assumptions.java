@@ -113,25 +113,25 @@ final class Assumptions {
 
     /// A failed election is repeated only after several timeouts, which no chance adds.
     private List<String> describeSlowFailovers(Comparison runs) {
-        double usual = worst(MetricId.LONGEST_FAILOVER, first.runs());
+        double usual = worst(MetricId.FAILOVER, first.runs());
         double bound = usual + Math.max(1_000, world.detectionTimeout().toMillis()) * 1.5;
         List<SeedResult> slow =
                 runs.after().stream()
-                        .filter(run -> usual > 0 && valueOf(MetricId.LONGEST_FAILOVER, run) > bound)
+                        .filter(run -> usual > 0 && valueOf(MetricId.FAILOVER, run) > bound)
                         .sorted(
                                 Comparator.comparingDouble(
-                                        run -> valueOf(MetricId.LONGEST_FAILOVER, run)))
+                                        run -> valueOf(MetricId.FAILOVER, run)))
                         .toList();
         if (slow.isEmpty()) return List.of();
         SeedResult slowest = slow.getLast();
-        double millis = valueOf(MetricId.LONGEST_FAILOVER, slowest);
+        double millis = valueOf(MetricId.FAILOVER, slowest);
         // A slow disk loses no message, so only a rival can have defeated a candidate.
         boolean wereRepeated =
                 slow.stream()
                         .allMatch(run ->
                                 valueOf(MetricId.ELECTIONS, run) > valueOf(MetricId.FAILOVERS, run)
                                         || Double.isInfinite(
-                                                valueOf(MetricId.LONGEST_FAILOVER, run)));
+                                                valueOf(MetricId.FAILOVER, run)));
         return List.of(
                 "a failover %s%s and %s (seed %s)"
                         .formatted(
@@ -140,7 +140,7 @@ final class Assumptions {
                                         : "is late",
                                 runs.share(slow.size()),
                                 Double.isFinite(millis)
-                                        ? "takes " + MetricId.LONGEST_FAILOVER.unit().format(millis)
+                                        ? "takes " + MetricId.FAILOVER.unit().format(millis)
                                         : "has not ended with the run",
                                 slowest.seed()));
     }

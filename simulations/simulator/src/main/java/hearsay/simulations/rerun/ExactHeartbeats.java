@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /// Tries exact heartbeats if a disk was slow under fast ones, which do not wait for it.
 record ExactHeartbeats(VariantResults first) {
-    private static final Doubt DOUBT = Doubt.Kind.MODEL_DIFFERENCE.about("heartbeats", "");
+    private static final Doubt DOUBT = Doubt.Kind.IGNORED_DIRECTIVE.about("heartbeats", "");
     private static final String SETTING = "world.heartbeats=exact";
     private static final int MAX_SEEDS = 3;
 

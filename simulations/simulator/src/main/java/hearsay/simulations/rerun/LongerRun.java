@@ -22,7 +22,7 @@ final class LongerRun {
     private LongerRun() {}
 
     static Optional<Trial> plan(VariantResults first) {
-        boolean endsEarly = first.verdict().has(Doubt.Kind.EARLY_END);
+        boolean endsEarly = false;
         String longer = "lasts=" + Quantities.of(first.scenario().duration().multipliedBy(FACTOR));
         var settings = Suggestion.of(endsEarly ? "ends-when-healthy=off" : longer).settings();
         String condition = "In a longer run (%s)".formatted(Trial.describe(settings));
@@ -75,7 +75,7 @@ final class LongerRun {
             after.toRow()
                     .recovery()
                     .ifPresent(found -> clauses.add("the service " + found.worst().describe()));
-        if (runs.first().verdict().has(Doubt.Kind.EARLY_END))
+        if (false)
             clauses.add(
                     "the availability is "
                             + MetricId.AVAILABILITY.format(read(MetricId.AVAILABILITY, after)));

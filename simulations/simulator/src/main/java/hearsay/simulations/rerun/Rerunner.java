@@ -113,7 +113,7 @@ public record Rerunner(
         Scenario scenario = first.scenario();
         return !budget.equals(OptionalInt.of(0))
                 && first.summaries().size() == first.variant().seeds().count()
-                && first.verdict().outcome() != Outcome.INCONCLUSIVE
+                && !first.verdict().hasGap()
                 && !scenario.hasSteps()
                 && scenario.programs().stream().noneMatch(each -> each.kind().equals("class"));
     }

@@ -150,7 +150,7 @@ sealed interface Symptom {
 
         @Override
         public double most(SeedResult run) {
-            return run.runSummary().isEmpty() || run.isInconclusive()
+            return run.runSummary().isEmpty() || run.hasGap()
                     ? Double.POSITIVE_INFINITY
                     : least(run);
         }

@@ -1,5 +1,7 @@
 package hearsay.simulations.runner;
 
+import java.util.stream.Stream;
+import hearsay.simulations.answer.MissedGoals;
 import hearsay.simulations.answer.Harm;
 import hearsay.simulations.answer.Harms;
 import hearsay.simulations.answer.RunRow;
@@ -46,10 +48,14 @@ public record Candidate(List<VariantResults> cases) {
     }
 
     public boolean missesGoal() {
-        return verdict().missesGoal();
+        return !missedGoals().isEmpty();
+    }
+
+    private List<Harm> missedGoals() {
+        return cases.stream().flatMap(each -> MissedGoals.of(each.scenario(), each.rows()).stream()).distinct().toList();
     }
 
     public List<Harm> harms() {
-        return Harms.worstIn(summaries());
+        return Stream.concat(Harms.worstIn(summaries()).stream(), missedGoals().stream()).toList();
     }
 }

@@ -4,7 +4,7 @@ import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.doubt.Doubts;
-import hearsay.simulations.doubt.StrictLevel;
+
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Judgement;
 import hearsay.simulations.limit.Share;
@@ -65,7 +65,7 @@ public record ExhibitResults(BugSymptom symptom, VariantResults withBug, Variant
         if (!isShown || !withFix.verdict().violated().isEmpty()) return Outcome.VIOLATED;
         boolean needsProof =
                 criteria().confidence().isPresent()
-                        || criteria().atLeast(StrictLevel.requested()).rejects(Kind.FEW_SEEDS);
+                        || criteria().withRequestedStrictness().rejects(Kind.FEW_SEEDS);
         return needsProof && !isSignificant() ? Outcome.UNDECIDED : Outcome.PASSED;
     }
 

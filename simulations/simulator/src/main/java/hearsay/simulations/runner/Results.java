@@ -59,8 +59,7 @@ public record Results(List<VariantResults> variants, boolean isChoice) {
     public List<Candidate> approved() {
         return candidates().stream()
                 .filter(candidate -> candidate.verdict().outcome() == Outcome.PASSED)
-                // Without any limit, an incomplete operation is only a warning.
-                .filter(candidate -> candidate.verdict().incompleteOperation().isEmpty())
+                
                 .toList();
     }
 

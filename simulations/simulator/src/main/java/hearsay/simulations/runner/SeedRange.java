@@ -1,9 +1,13 @@
 package hearsay.simulations.runner;
 
+import hearsay.simulations.scenario.Scenario;
 import java.util.Locale;
 
 /// An inclusive range of seeds: `7`, `1..1000`.
 public record SeedRange(long from, long to) {
+
+    /// If none of 30 runs exceeds a limit, at most 10 % of all seeds do, with 95 % confidence.
+    public static final SeedRange DEFAULT = of(1, 30);
 
     public SeedRange {
         if (to < from)
@@ -30,6 +34,14 @@ public record SeedRange(long from, long to) {
                     "'%s' is not a seed; expected an integer or a range such as 1..100"
                             .formatted(text));
         }
+    }
+
+    /// Returns the seeds for a scenario in virtual time if the user chooses none. One run says too
+    /// little about a limit.
+    public static SeedRange defaultFor(Scenario scenario) {
+        return scenario.seed().isPresent() || scenario.criteria().limits().isEmpty()
+                ? of(scenario.seed().orElse(1), 1)
+                : DEFAULT;
     }
 
     public static SeedRange of(long first, int count) {

@@ -71,10 +71,9 @@ public record SeedResult(
                 Optional.of(RunSummary.of(result)));
     }
 
-    /// Returns whether the run is inconclusive because it lacked something that the scenario
-    /// requires.
-    public boolean isInconclusive() {
-        return verdict().isInconclusive();
+    /// Returns whether the run has tried something other than what was asked.
+    public boolean hasGap() {
+        return verdict().hasGap();
     }
 
     public Verdict verdict() {
@@ -94,9 +93,8 @@ public record SeedResult(
         Verdict verdict = verdict();
         return new RunRow(
                 seed,
-                verdict.outcome(),
-                readings(),
+                verdict.outcome(), verdict.hasGap(), readings(),
                 verdict.incompleteOperation(),
-                runSummary.flatMap(RunSummary::recovery));
+                runSummary.flatMap(RunSummary::recovery), runSummary.map(RunSummary::breakdowns).orElse(List.of()));
     }
 }

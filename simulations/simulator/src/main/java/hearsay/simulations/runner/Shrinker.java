@@ -144,7 +144,7 @@ public final class Shrinker {
                                 scheduled.when(),
                                 scheduled.fault(),
                                 scheduled.target(),
-                                Optional.of(half)));
+                                Optional.of(half), scheduled.isOptional()));
                 Scenario candidate = current.with(current.workloads(), faults);
                 if (!tryCandidate(candidate, "a fault lasts " + Quantities.of(half))) break;
                 current = candidate;

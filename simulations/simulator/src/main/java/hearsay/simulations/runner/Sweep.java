@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public record Sweep(List<Axis> axes, Map<String, String> fixed) {
 
     public static final int MAX_POINTS = 200;
-    public static final int DEFAULT_SEED_COUNT = 30;
+    
 
     private static final int MAX_RUNS = 200_000;
 
@@ -63,8 +63,8 @@ public record Sweep(List<Axis> axes, Map<String, String> fixed) {
         Function<SortedMap<String, String>, Scenario> cached =
                 settings -> loaded.computeIfAbsent(settings, loader);
         List<SortedMap<String, String>> points =
-                grid.stream().map(point -> complete(point, false)).toList();
-        boolean needsPairing = !haveSameFaults(points.stream().map(cached).toList());
+                grid.stream().map(this::complete).toList();
+        
         for (Axis axis : axes) {
             Optional<String> problem =
                     new SweptSetting(axis.name, axis.values, cached, hasRealServers)
@@ -73,7 +73,7 @@ public record Sweep(List<Axis> axes, Map<String, String> fixed) {
         }
         List<Map<String, String>> cases =
                 grid.stream()
-                        .flatMap(point -> casesOf(point, cached.apply(complete(point, false))))
+                        .flatMap(point -> casesOf(point, cached.apply(complete(point))))
                         .toList();
         if ((long) cases.size() * seeds.count() > MAX_RUNS)
             throw error(
@@ -81,7 +81,7 @@ public record Sweep(List<Axis> axes, Map<String, String> fixed) {
                             .formatted(MAX_RUNS));
         return cases.stream()
                 .map(point ->
-                        Variant.of(cached.apply(complete(point, needsPairing)), seeds)
+                        Variant.of(cached.apply(complete(point)), seeds)
                                 .withSettings(point))
                 .toList();
     }
@@ -102,13 +102,13 @@ public record Sweep(List<Axis> axes, Map<String, String> fixed) {
 
     /// Returns the settings with which a campaign has the runs of one of the variants.
     public SortedMap<String, String> settingsOf(Variant variant) {
-        return complete(variant.settings(), variant.scenario().schedule().pairsFaults());
+        return complete(variant.settings());
     }
 
-    private SortedMap<String, String> complete(Map<String, String> point, boolean pairsFaults) {
+    private SortedMap<String, String> complete(Map<String, String> point) {
         SortedMap<String, String> settings = new TreeMap<>(fixed);
         settings.putAll(point);
-        if (pairsFaults) settings.putIfAbsent(Schedule.PAIRED_FAULTS, "on");
+        
         return settings;
     }
 
@@ -127,16 +127,6 @@ public record Sweep(List<Axis> axes, Map<String, String> fixed) {
             grid = larger;
         }
         return grid;
-    }
-
-    /// Unless they are paired, the random choices of a fault depend on its fields and on the number
-    /// of nodes.
-    private static boolean haveSameFaults(List<Scenario> scenarios) {
-        Scenario first = scenarios.getFirst();
-        return scenarios.stream()
-                .allMatch(each ->
-                        each.faults().equals(first.faults())
-                                && each.world().allPorts().equals(first.world().allPorts()));
     }
 
     private static InvalidScenarioException error(String text) {

@@ -27,7 +27,7 @@ public record Variant(
     public static Variant of(Scenario scenario, SeedRange seeds) {
         scenario.schedule().requireOneCase();
         scenario.world().requireApplicableRules();
-        Scenario judged = scenario.withCriteria(scenario.criteria().withRequestedLevel());
+        Scenario judged = scenario.withCriteria(scenario.criteria().withRequestedStrictness());
         var runner = new LocalSeedRunner(seed -> ScenarioRun.of(scenario, seed));
         return new Variant(Map.of(), judged, seeds, new Local(runner::runSeed));
     }

@@ -21,8 +21,8 @@ import java.util.Set;
 /// Determines what each fault of a run has achieved, and whether the run fails to answer its
 /// question without it.
 ///
-/// A scenario may show that a fault is harmless, or that a command is refused. So most faults
-/// without effect are only named.
+/// Most faults need an effect with only one seed of a campaign, which this class cannot see. It
+/// reports those that each run needs.
 public final class FaultEffects {
 
     /// Chance often orders one or two failovers at a moment when they cannot work.
@@ -74,7 +74,7 @@ public final class FaultEffects {
         return results;
     }
 
-    /// Returns a doubt for each fault whose absence makes the run inconclusive.
+    /// Returns a doubt for each fault without which the run has not tried what was asked.
     List<Doubt> gaps() {
         return gaps;
     }
@@ -86,8 +86,9 @@ public final class FaultEffects {
 
     private void add(ScheduledFault scheduled, List<Attempt> attempts, boolean isMissing) {
         String name = FaultFormatter.summary(scheduled);
+        boolean needsEffect = !scheduled.isOptional() && (effective.isEmpty() || !(scheduled.fault() instanceof Fault.Random));
         if (attempts.isEmpty())
-            results.add(new FaultResult(name, 0, 0, "it was never due, or had no target"));
+            results.add(new FaultResult(name, 0, 0, "it was never due, or had no target", needsEffect));
         Map<String, List<Attempt>> byKind = new LinkedHashMap<>();
         for (Attempt attempt : attempts) {
             String choice =
@@ -101,16 +102,16 @@ public final class FaultEffects {
             long hits = own.stream().mapToLong(this::hitsOf).sum();
             var result =
                     new FaultResult(
-                            kind, own.size(), hits, hits > 0 ? "" : whyNoEffect(own.getLast()));
+                            kind, own.size(), hits, hits > 0 ? "" : whyNoEffect(own.getLast()), needsEffect);
             results.add(result);
-            if (hits == 0 && isEssential(own, isMissing))
+            if (hits == 0 && !scheduled.isOptional() && isEssential(own, isMissing))
                 gaps.add(Kind.MISSING_FAULT.about(kind, result.describeMiss()));
         });
-        if (isMissing && gaps.size() == gapCount)
+        if (isMissing && !scheduled.isOptional() && gaps.size() == gapCount)
             gaps.add(
                     Kind.MISSING_FAULT.about(
                             name,
-                            "The fault '%s' %s.".formatted(name, describeMiss(scheduled.fault()))));
+                            "The fault '%s' %s. If that is expected, add optional = yes.".formatted(name, describeMiss(scheduled.fault()))));
     }
 
     private static String describeMiss(Fault fault) {

@@ -5,7 +5,8 @@ package hearsay.simulations.scenario;
 /// @param fault the fault in the words of a scenario, without passwords
 /// @param hits what it has affected: nodes, messages, commands, slots or completed failovers
 /// @param whyNoEffect a clause that explains why there are no hits; otherwise empty
-public record FaultResult(String fault, int injections, long hits, String whyNoEffect) {
+/// @param needsEffect false if the fault is optional, or one of several random choices
+public record FaultResult(String fault, int injections, long hits, String whyNoEffect, boolean needsEffect) {
 
     /// Adds the result of the same fault in another run.
     public FaultResult plus(FaultResult other) {
@@ -14,10 +15,10 @@ public record FaultResult(String fault, int injections, long hits, String whyNoE
                 fault,
                 injections + other.injections,
                 hits + other.hits,
-                hits + other.hits > 0 ? "" : reason);
+                hits + other.hits > 0 ? "" : reason, needsEffect && other.needsEffect);
     }
 
     public String describeMiss() {
-        return "The fault '%s' had no effect, because %s.".formatted(fault, whyNoEffect);
+        return "The fault '%s' had no effect, because %s. If that is expected, add optional = yes.".formatted(fault, whyNoEffect);
     }
 }

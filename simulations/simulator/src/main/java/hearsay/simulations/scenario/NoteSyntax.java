@@ -16,9 +16,9 @@ final class NoteSyntax {
     /// A note of an earlier release may have no kind, or one that no longer exists.
     static Doubt parse(String text) {
         for (Kind kind : Kind.values())
-            if (kind.level().compareTo(Level.WARNING) >= 0 && text.startsWith(prefixOf(kind)))
+            if ( text.startsWith(prefixOf(kind)))
                 return kind.of(text.substring(prefixOf(kind).length()));
-        return Kind.EARLIER_RELEASE.of(text);
+        return Kind.COPIED_INPUT.of(text);
     }
 
     private static String prefixOf(Kind kind) {

@@ -25,8 +25,7 @@ final class OldDefaults {
 
     private static final Map<String, String> LIBRARIES =
             Map.of("redis-py", "redis-py-7", "redis-py-8", "redis-py-8.1");
-    private static final Set<String> DELETED_WARNINGS =
-            Set.of("guessed-timeout", "reduced-load", "added-password", "decisive-default");
+    
 
     private OldDefaults() {}
 
@@ -43,11 +42,7 @@ final class OldDefaults {
     static Config renameWords(Config scenario) {
         Config renamed = withRules(scenario, DIRECTIVES);
         for (String node : nodePaths(scenario)) renamed = withRules(renamed, node + ".redis-conf");
-        renamed =
-                mapLines(
-                        renamed,
-                        "accept",
-                        lines -> lines.filter(each -> !DELETED_WARNINGS.contains(each)));
+        
         return mapLines(
                 renamed,
                 "limits",
@@ -143,7 +138,7 @@ final class OldDefaults {
     }
 
     /// Leaves a list that does not change as it is, so that errors name the right line.
-    private static Config mapLines(
+    static Config mapLines(
             Config scenario, String path, UnaryOperator<Stream<String>> change) {
         List<String> lines = linesOf(scenario, path);
         List<String> changed = change.apply(lines.stream()).toList();

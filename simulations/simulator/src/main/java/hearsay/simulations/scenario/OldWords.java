@@ -18,8 +18,13 @@ public final class OldWords {
         return text.replace("classpath(\"stories/", "classpath(\"scenarios/");
     }
 
+    /// Renames a metric in a claim file.
+    public static String renameMetric(String name) {
+        return name.equals("longest failover") ? "failover" : name;
+    }
+
     static Config renameAll(Config scenario) {
-        return OldDefaults.renameWords(renameSay(renameKeywords(scenario)));
+        return OldCriteria.state(OldDefaults.renameWords(renameSay(renameKeywords(scenario))));
     }
 
     /// Renames the words that 6dde047e and earlier saved.

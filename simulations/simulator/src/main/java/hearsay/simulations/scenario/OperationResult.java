@@ -21,14 +21,15 @@ import java.util.Map;
 /// @param count how often it had this status
 public record OperationResult(String kind, String fault, OperationState state, int count) {
 
-    /// Leaves out the operations that random faults begin, which may come at any time.
+    /// Leaves out optional operations, and those that random faults begin, which may come at any
+    /// time.
     public static List<OperationResult> of(FaultScheduler scheduler) {
         List<OperationResult> results = new ArrayList<>();
         scheduler
                 .operations()
                 .forEach((attempt, state) -> {
                     ScheduledFault scheduled = attempt.scheduled();
-                    if (!(scheduled.fault() instanceof Fault.Random))
+                    if (!scheduled.isOptional() && !(scheduled.fault() instanceof Fault.Random))
                         results.add(
                                 new OperationResult(
                                         kindOf(scheduled.fault()),
@@ -95,12 +96,12 @@ public record OperationResult(String kind, String fault, OperationState state, i
                 + ".";
     }
 
-    /// Returns the warning about an operation that was not completed.
+    /// Returns the doubt about an operation that was not completed.
     public Doubt toDoubt() {
         String advice =
                 state.status() == OperationState.Status.UNFINISHED && !state.outOfMemory()
                         ? "If it only needs more time, raise lasts and set ends-when-healthy, or add a step that waits."
-                        : "Remove that cause to test the rest of it.";
+                        : "Remove that cause to test the rest of it, or add optional = yes if it is expected.";
         return Kind.INCOMPLETE_OPERATION.about(fault, "In a run, " + describe() + " " + advice);
     }
 

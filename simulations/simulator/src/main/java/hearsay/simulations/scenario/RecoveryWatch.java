@@ -57,12 +57,12 @@ final class RecoveryWatch {
                 && scenario.programs().isEmpty();
     }
 
-    /// Returns a warning if the nodes have served some of the load for free. More load could not
+    /// Returns a note if the nodes have served some of the load for free. More load could not
     /// save a service that stays down.
     static Optional<Doubt> findUnlimitedNodes(Scenario scenario, RecoverySummary recovery) {
         if (recovery.downCount() > 0 || clientsOf(scenario) != Clients.INDEPENDENT)
             return Optional.empty();
-        return describeUnlimitedNodes(scenario.world()).map(Kind.UNLIMITED_NODE::of);
+        return describeUnlimitedNodes(scenario.world()).map(Kind.SIMPLIFICATION::of);
     }
 
     private static Optional<String> describeUnlimitedNodes(WorldPlan plan) {

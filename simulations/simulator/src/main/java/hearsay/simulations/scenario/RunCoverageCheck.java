@@ -1,5 +1,7 @@
 package hearsay.simulations.scenario;
 
+import hearsay.simulations.fault.ScheduledFault;
+import java.util.Comparator;
 import hearsay.node.fault.ClientFaults;
 import hearsay.simulations.check.CheckResults;
 import hearsay.simulations.check.History;
@@ -31,7 +33,7 @@ import java.util.stream.Stream;
 public record RunCoverageCheck(
         Scenario scenario, History history, CheckResults findings, FaultEffects faults) {
 
-    /// Returns one doubt per problem; empty if the run is conclusive.
+    /// Returns one doubt per problem; empty if there is none.
     public List<Doubt> findGaps() {
         List<Doubt> gaps = new ArrayList<>(faults.gaps());
         for (Workload workload : UnservedWorkloads.of(scenario.workloads(), history))
@@ -40,12 +42,8 @@ public record RunCoverageCheck(
                             "No client of the workload "
                                     + ScenarioSection.keyword(workload.kind())
                                     + " was ever served."));
-        if (Doubts.at(Doubt.Level.INCONCLUSIVE, gaps).isEmpty() && refusesAllWrites())
+        if (Doubts.gaps(gaps).isEmpty() && refusesAllWrites())
             gaps.add(Kind.MISSING_LOAD.of("No write was ever acknowledged."));
-        if (missesAllFaults())
-            gaps.add(
-                    Kind.MISSING_LOAD.of(
-                            "The workloads end before the first fault. If the scenario is only about the data that survives, add invariants { acknowledged-writes = on }."));
         for (String name : scenario.requiredInvariants())
             whyUnchecked(name)
                     .ifPresent(reason ->
@@ -59,12 +57,11 @@ public record RunCoverageCheck(
         return gaps;
     }
 
-    /// Returns the first fault that came when no client was left to notice an outage.
+    /// Returns the first fault that came when no client was left to notice an outage. An optional
+    /// one is returned only if there is no other.
     public Optional<String> findUnobservedFault() {
         return disruptions()
-                .filter(this::isAfterClients)
-                .map(attempt -> FaultFormatter.summary(attempt.scheduled()))
-                .findFirst();
+                .filter(this::isAfterClients).map(FaultScheduler.Attempt::scheduled).min(Comparator.comparing(ScheduledFault::isOptional)).map(FaultFormatter::summary);
     }
 
     private Stream<FaultScheduler.Attempt> disruptions() {
@@ -79,19 +76,6 @@ public record RunCoverageCheck(
                 && !scenario.workloads().isEmpty()
                 && scenario.workloads().stream()
                         .allMatch(load -> load.end().compareTo(attempt.elapsed()) <= 0);
-    }
-
-    /// Writing first and crashing afterwards is a valid test of persistence or of a named
-    /// invariant, and a loss is an answer too.
-    private boolean missesAllFaults() {
-        WorldPlan world = scenario.world();
-        boolean isPersistent =
-                IntStream.rangeClosed(world.firstPort(), world.lastPort())
-                        .anyMatch(port -> !world.durabilityOf(port).equals(Durability.NONE));
-        return disruptions().findFirst().filter(this::isAfterClients).isPresent()
-                && !isPersistent
-                && scenario.requiredInvariants().isEmpty()
-                && MetricId.LOST_WRITES.find(findings.metrics()).orElse(0) == 0;
     }
 
     private boolean refusesAllWrites() {
@@ -118,20 +102,6 @@ public record RunCoverageCheck(
             };
         }
         return Optional.of("it does not apply to this scenario");
-    }
-
-    /// Describes the client faults that were injected but hit nothing. A fault with a random time
-    /// may miss without making the run inconclusive, but a misspelt key misses every time.
-    static List<Doubt> findUnmatchedClientFaults(SimulatedTestbed testbed) {
-        return testbed.clientFaultHits().entrySet().stream()
-                .filter(hits -> hits.getValue() == 0)
-                .map(hits -> ClientFaultSyntax.format(hits.getKey()))
-                .map(fault ->
-                        Kind.NO_EFFECT.about(
-                                fault,
-                                "A run injected the fault '%s', but it never matched a command. Check its command and its key."
-                                        .formatted(fault)))
-                .toList();
     }
 
     static Optional<Doubt> findRejectedClientFaults(SimulatedTestbed testbed) {

@@ -130,8 +130,7 @@ public record RunResult(
                 .ifPresent(doubts::add);
         findBusyNode(world, service.shards()).ifPresent(doubts::add);
         RunCoverageCheck.findRejectedClientFaults(testbed).ifPresent(doubts::add);
-        if (Doubts.at(Level.INCONCLUSIVE, doubts).isEmpty())
-            doubts.addAll(RunCoverageCheck.findUnmatchedClientFaults(testbed));
+        
         int factor = world.loadScale().factor();
         if (factor > 1)
             metrics.replaceAll(
@@ -193,9 +192,9 @@ public record RunResult(
         return Long.rotateLeft(hash, 21) ^ world.network().fingerprint();
     }
 
-    /// Returns the texts of the doubts that make the run inconclusive.
+    /// Returns a sentence for each thing that the run was to try, but did not.
     public List<String> coverageGaps() {
-        return Doubts.texts(Doubts.at(Level.INCONCLUSIVE, doubts));
+        return Doubts.texts(Doubts.gaps(doubts));
     }
 
     /// Returns the hash as sixteen hex digits.
@@ -209,7 +208,7 @@ public record RunResult(
                 verdicts.stream().filter(verdict -> !verdict.isFailure()).toList();
         return with(
                 others,
-                doubts.stream().filter(doubt -> doubt.level() != Level.INCONCLUSIVE).toList());
+                doubts.stream().filter(doubt -> doubt.level() != Level.UNDECIDED).toList());
     }
 
     public RunResult withDoubt(Doubt doubt) {

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 /// Parses a [Scenario] from HOCON.
 ///
 /// ```
-/// format = 4                                             see ScenarioFormat
+/// format = 5                                             see ScenarioFormat
 /// about = "A master is killed; its replica takes over."
 /// parameters { timeout = 2s }
 /// world { node-timeout = ${timeout} }                    see WorldReader
@@ -130,18 +130,6 @@ public final class ScenarioFile {
 
     private Scenario read(String text, SortedMap<String, String> settings) {
         var hocon = new HoconReader(options.fileCheck(), this::lint);
-        try {
-            return read(text, settings, hocon);
-        } catch (InvalidScenarioException e) {
-            // A missing include may be the cause of the errors.
-            List<InvalidScenarioException.Problem> all = new ArrayList<>(e.problems());
-            hocon.warnings()
-                    .forEach(each -> all.add(new InvalidScenarioException.Problem(file, 0, each)));
-            throw new InvalidScenarioException(all.stream().distinct().toList());
-        }
-    }
-
-    private Scenario read(String text, SortedMap<String, String> settings, HoconReader hocon) {
         Config parsed = parse(text, hocon::parse);
         var format = ScenarioFormat.of(parsed, text, errors);
         Config parameters = readParameters(parsed.root().get("parameters"), settings);
@@ -234,8 +222,8 @@ public final class ScenarioFile {
                                 schedule));
         errors.throwIfAny();
         Scenario written =
-                scenario.orElseThrow().withNotes(Kind.MISSING_INCLUDE.ofEach(hocon.warnings()));
-        if (study.isPresent()) written = Study.fitToSettings(written);
+                scenario.orElseThrow();
+        if (study.isPresent()) written = study.get().fitToSettings(written, hasFormat);
         Scenario complete =
                 RealServers.findNamed(
                         hasFormat ? written : OldQuantifiers.convert(written, text, file), file);
@@ -344,8 +332,7 @@ public final class ScenarioFile {
         return new ScheduledFault(
                 scheduled.when().delayedBy(offset),
                 scheduled.fault(),
-                scheduled.target(),
-                scheduled.duration());
+                scheduled.target(), scheduled.duration(), scheduled.isOptional());
     }
 
     /// Returns the file name without its directory and extension.

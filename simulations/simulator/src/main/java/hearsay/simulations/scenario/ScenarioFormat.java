@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
 /// | 1 | 6cb25b603 | the world's age is drawn, and a pooled library makes attempts of its own |
 /// | 2 | 428715858 | a conversation has `commands`, and not `say` |
 /// | 3 | a1b81bd06 | the defaults are those of stock Redis; see [OldDefaults] |
+/// | 4 | e308c707f | a limit holds for every run, and `failover` is the longest; see [OldCriteria] |
 record ScenarioFormat(int number) {
     static final String KEY = "format";
 
@@ -33,7 +34,7 @@ record ScenarioFormat(int number) {
                     scenario -> keepOwnClient(OldWords.renameKeywords(scenario)),
                     scenario -> keepSingleAttempts(keepYoungWorld(scenario)),
                     OldWords::renameSay,
-                    OldDefaults::state);
+                    OldDefaults::state, OldCriteria::state);
 
     static final int CURRENT = UPGRADES.size();
 

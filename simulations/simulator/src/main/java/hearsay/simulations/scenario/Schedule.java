@@ -16,23 +16,21 @@ import java.util.Optional;
 ///
 /// @param healthyTime the run ends once its faults are over and the group has been healthy for this
 ///   long; empty to run for the whole duration
-/// @param pairsFaults whether the random choices of a fault depend only on the seed and on its
-///   place in the list, so that different worlds get the same ones
 /// @param cases those of an `each` target, until one has been chosen
 /// @param age that of the world at the scenario's start
 public record Schedule(
-        Optional<Duration> healthyTime, boolean pairsFaults, List<String> cases, WorldAge age) {
+        Optional<Duration> healthyTime, List<String> cases, WorldAge age) {
     public static final Schedule DEFAULT =
-            new Schedule(Optional.empty(), false, List.of(), WorldAge.DRAWN);
+            new Schedule(Optional.empty(), List.of(), WorldAge.DRAWN);
     public static final String AGE = "world.age";
     public static final String EACH = "each";
-    public static final String PAIRED_FAULTS = "paired-faults";
+    
     public static final String ENDS_WHEN_HEALTHY = "ends-when-healthy";
 
     static Schedule read(ScenarioSection root, EachTarget each, WorldAge age) {
         return new Schedule(
                 root.read(ENDS_WHEN_HEALTHY, Optional.empty(), Schedule::parseHealthyTime),
-                root.flag(PAIRED_FAULTS, false),
+                
                 root.build(each::openCases).orElse(List.of()),
                 age);
     }
@@ -52,7 +50,7 @@ public record Schedule(
     List<String> toLines() {
         List<String> lines = new ArrayList<>();
         healthyTime.ifPresent(time -> lines.add(ENDS_WHEN_HEALTHY + " = " + Quantities.of(time)));
-        if (pairsFaults) lines.add(PAIRED_FAULTS + " = on");
+        
         lines.add(AGE + " = " + ScenarioSection.keyword(age));
         return lines;
     }
@@ -71,7 +69,6 @@ public record Schedule(
     /// Schedules the faults of a run.
     public void begin(FaultScheduler scheduler, List<ScheduledFault> faults, long seed) {
         requireOneCase();
-        if (pairsFaults) scheduler.beginPaired(faults, seed);
-        else scheduler.begin(faults);
+        scheduler.begin(faults, seed);
     }
 }

@@ -157,12 +157,7 @@ final class StepReader {
                             "any-order takes a list of expect and never steps about messages, events or views");
                 yield new Step.AnyOrder(steps);
             }
-            default -> {
-                boolean isOptional = section.flag("optional", false);
-                yield new Step.Inject(
-                        faults.readUntimed(section).orElseThrow(IllegalArgumentException::new),
-                        isOptional);
-            }
+            default -> new Step.Inject(faults.readUntimed(section).orElseThrow(IllegalArgumentException::new));
         };
     }
 

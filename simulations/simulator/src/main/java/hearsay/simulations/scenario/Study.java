@@ -56,12 +56,13 @@ public enum Study {
 
     /// Returns the criteria of any scenario together with those of a command line or a test.
     ///
-    /// A user's limit replaces that of a study on the same metric.
+    /// Any limit of the user replaces all goals of a study, and its limit on the same metric.
     public static Criteria combine(Scenario scenario, Criteria user) {
         Optional<Study> study = of(scenario);
         if (study.isEmpty()) return scenario.criteria().with(user);
         Criteria all = scenario.criteria().with(user);
-        List<Limit> own = user.withoutReplaced(scenario.criteria().limits());
+        List<Limit> own = new ArrayList<>(user.withoutReplaced(scenario.criteria().limits()));
+        if (!user.limits().isEmpty()) own.removeAll(study.get().goals(scenario));
         return all.withLimits(
                 Stream.concat(user.limits().stream(), own.stream()).distinct().toList());
     }
@@ -71,15 +72,20 @@ public enum Study {
     /// study.
     public static Criteria criteriaFor(Limit limit, Scenario scenario) {
         Criteria all = scenario.criteria();
-        boolean isOwn = of(scenario).filter(study -> study.quotes(limit.text())).isPresent();
+        boolean isOwn = of(scenario).filter(study -> study.quotes(limit.text()) || study.goals(scenario).contains(limit)).isPresent();
         return isOwn && all.limits().stream().anyMatch(each -> each.allowedShare().isPresent())
                 ? all.withoutConfidence()
                 : all;
     }
 
-    /// Returns the bounds on harm that an operator may accept as a price. Unlike a limit, a goal
-    /// only decides which setting is recommended.
-    public List<Limit> goals(Scenario scenario) {
+    /// Returns the goals on whose metrics the scenario has no limit.
+    public List<Limit> unlimitedGoals(Scenario scenario) {
+        return scenario.criteria().withoutReplaced(goals(scenario));
+    }
+
+    /// Returns the bounds on harm that an operator may accept as a price. They are limits, unless
+    /// the user gives others.
+    private List<Limit> goals(Scenario scenario) {
         Stream<String> goals =
                 switch (this) {
                     case NODE_TIMEOUT, DOWN_AFTER -> Stream.of("worst needless failovers < 1");
@@ -91,7 +97,7 @@ public enum Study {
                     case UPGRADE -> Stream.of("worst outage < 5s", "worst lost writes < 1");
                     case MEMORY, RETRIES -> Stream.empty();
                 };
-        return scenario.criteria().withoutReplaced(goals.map(Limit::parse).toList());
+        return goals.map(Limit::parse).toList();
     }
 
     private String scenarioName() {
@@ -103,12 +109,13 @@ public enum Study {
     }
 
     /// Adapts the faults and limits of a study to the user's settings and copy.
-    static Scenario fitToSettings(Scenario study) {
+    ///
+    /// @param isSaved whether the study already has the limits with which it was run
+    Scenario fitToSettings(Scenario study, boolean isSaved) {
         boolean hasData =
                 study.world().platform().data().filter(data -> data.size() > 0).isPresent();
         List<Limit> measurable =
-                study.criteria().limits().stream()
-                        .filter(limit -> hasData || !limit.metric().equals(MetricId.EMPTIED_SHARDS))
+                Stream.concat(study.criteria().limits().stream(), isSaved ? Stream.empty() : goals(study).stream()).filter(limit -> hasData || !limit.metric().equals(MetricId.EMPTIED_SHARDS))
                         .toList();
         return fitToDuration(
                 targetLoneMaster(study).withCriteria(study.criteria().withLimits(measurable)));
@@ -127,7 +134,7 @@ public enum Study {
         if (!(last.target() instanceof TargetSelector.Any) || last.duration().isPresent())
             return study;
         var target = new TargetSelector.MasterOf(lone.get().slots().next(0));
-        faults.add(new ScheduledFault(last.when(), last.fault(), target, last.duration()));
+        faults.add(new ScheduledFault(last.when(), last.fault(), target, last.duration(), last.isOptional()));
         return study.with(study.workloads(), faults);
     }
 
@@ -136,7 +143,7 @@ public enum Study {
                 .anyMatch(node -> node.isRunning() && master.id().equals(node.master()));
     }
 
-    /// Leaves out the faults for which the user's `lasts` has no room, and warns of that.
+    /// Leaves out the faults for which the user's `lasts` has no room. The study is then undecided.
     private static Scenario fitToDuration(Scenario study) {
         List<ScheduledFault> fitting =
                 study.faults().stream()
@@ -153,7 +160,7 @@ public enum Study {
         return study.with(study.workloads(), fitting)
                 .withNotes(
                         List.of(
-                                Doubt.Kind.UNOBSERVED_FAULT.of(
+                                Doubt.Kind.UNDECIDED_CHECK.of(
                                         "The run has time for only %s of the study's %s faults. Do not set lasts."
                                                 .formatted(
                                                         fitting.size(), study.faults().size()))));

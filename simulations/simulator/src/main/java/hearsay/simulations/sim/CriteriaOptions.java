@@ -1,7 +1,7 @@
 package hearsay.simulations.sim;
 
 import hearsay.simulations.doubt.Doubt.Kind;
-import hearsay.simulations.doubt.StrictLevel;
+
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.scenario.Scenario;
@@ -26,7 +26,7 @@ public final class CriteriaOptions {
             names = "--limit",
             paramLabel = "BOUND",
             description =
-                    "Exits with 1 unless the runs meet a bound such as \"worst outage < 8s\"; may be repeated.")
+                    "Exits with 1 unless every run meets a bound such as \"outage < 8s\"; may be repeated.")
     private List<String> limits = new ArrayList<>();
 
     @Option(
@@ -38,26 +38,17 @@ public final class CriteriaOptions {
 
     @Option(
             names = "--strict",
-            arity = "0..1",
-            paramLabel = "true|all",
-            preprocessor = AttachedLevel.class,
-            description =
-                    "A limit with a warning does not pass. With --strict=all, no warning does. HEARSAY_STRICT takes the same levels.")
-    private String strict = "false";
+            description = "Makes an answer with a warning undecided, as HEARSAY_STRICT=true does.")
+    private boolean isStrict;
 
     @Option(
             names = "--accept",
             paramLabel = "WARNING",
             description =
-                    "Lets the warnings of one name, such as no-effect, pass --strict; may be repeated.")
+                    "Lets the warnings of one name, such as busy-node, pass --strict; may be repeated.")
     private List<String> accepted = new ArrayList<>();
 
-    @Option(
-            names = "--conclusive",
-            paramLabel = "all|any",
-            description =
-                    "The runs that must be conclusive (default: all in check protocol, otherwise any).")
-    private Optional<String> conclusive = Optional.empty();
+    
 
     /// @throws InvalidScenarioException if an option is invalid
     public Criteria criteria() {
@@ -69,27 +60,13 @@ public final class CriteriaOptions {
                                 confidence
                                         .map(Criteria::parseConfidence)
                                         .orElse(OptionalDouble.empty())),
-                parse("--strict", () -> StrictLevel.parse(strict)),
-                parse("--accept", () -> accepted.stream().map(Kind::parseWarning).toList()),
-                parse("--conclusive", () -> conclusive.map(Criteria.Conclusive::parse)));
+                isStrict,
+ parse("--accept", () -> accepted.stream().map(Kind::parseWarning).toList()));
     }
 
     /// Adds the options to the scenario, so that its saved copy is judged in the same way.
     public Scenario applyTo(Scenario scenario) {
-        return scenario.withCriteria(Study.combine(scenario, criteria()).withRequestedLevel());
-    }
-
-    /// Takes a level only after `=`, so that `--strict FILE` leaves the file to the command.
-    static final class AttachedLevel implements IParameterPreprocessor {
-        @Override
-        public boolean preprocess(
-                Stack<String> arguments,
-                CommandSpec command,
-                ArgSpec option,
-                Map<String, Object> info) {
-            if (!"=".equals(info.get("separator"))) arguments.push("true");
-            return false;
-        }
+        return scenario.withCriteria(Study.combine(scenario, criteria()).withRequestedStrictness());
     }
 
     private static <T> T parse(String option, Supplier<T> parser) {

@@ -33,6 +33,10 @@ final class PageOptions {
             description = "The port for --watch, on 127.0.0.1 (default: 8379, or a free one).")
     private Optional<Integer> port = Optional.empty();
 
+    boolean isWatching() {
+ return watch;
+ }
+
     /// Returns an error message if the options are invalid, or an empty string.
     String validationError() {
         if (port.isPresent() && !watch) return "--port requires --watch.";

@@ -63,8 +63,7 @@ import picocli.CommandLine.Spec;
         name = "replay",
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        exitCodeOnInvalidInput = 64,
-        exitCodeOnExecutionException = 70,
+        
         header =
                 "Reruns a scenario with a seed, prints its event log, and verifies that the run is identical.",
         description = {
@@ -76,11 +75,11 @@ import picocli.CommandLine.Spec;
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:no invariant was violated; the output says how many were checked",
-            "1:an invariant was violated, a limit was exceeded, or the runs differed",
-            "2:an invariant or a limit could not be decided; the output gives the reason",
-            "4:inconclusive: what the scenario set out to try did not happen",
-            "64:the scenario or the command line is invalid",
+            "0:passed: all that was asked for was tried, and held in every run",
+            "1:violated: an invariant, a step or a limit failed, or the runs differed",
+            "2:the command line is invalid",
+            "4:undecided: the output gives the reason, and what to do",
+            "64:the scenario is invalid",
             "70:a file cannot be written, or a bug in this program",
             "130, 143:interrupted by Ctrl-C, or by SIGTERM"
         },

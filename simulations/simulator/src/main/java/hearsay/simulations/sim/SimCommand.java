@@ -65,8 +65,7 @@ import picocli.CommandLine.Spec;
         name = "sim",
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        exitCodeOnInvalidInput = 64,
-        exitCodeOnExecutionException = 70,
+        
         header = "Runs a scenario in virtual time, with one seed or many.",
         description = {
             "Runs the same actors as a real cluster, in one thread. The seed determines every random choice.",
@@ -74,11 +73,11 @@ import picocli.CommandLine.Spec;
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:no invariant was violated; the output says how many were checked",
-            "1:an invariant was violated, or a limit exceeded",
-            "2:an invariant or a limit could not be decided; the output gives the reason",
-            "4:inconclusive: what the scenario set out to try did not happen",
-            "64:the scenario or the command line is invalid",
+            "0:passed: all that was asked for was tried, and held in every run",
+            "1:violated: an invariant, a step or a limit failed",
+            "2:the command line is invalid",
+            "4:undecided: the output gives the reason, and what to do",
+            "64:the scenario is invalid",
             "70:a file cannot be written, or a bug in this program",
             "130, 143:interrupted by Ctrl-C, or by SIGTERM"
         },
@@ -87,7 +86,7 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  ${ROOT-COMMAND-NAME} sim kill-master --seed 7 --out /tmp/seven",
             "  ${ROOT-COMMAND-NAME} sim kill-master --seeds 1..1000 --set timeout=5s",
-            "  ${ROOT-COMMAND-NAME} sim choose-node-timeout --sweep timeout=1s,5s --limit \"worst outage < 10s\"",
+            "  ${ROOT-COMMAND-NAME} sim choose-node-timeout --sweep timeout=1s,5s --limit \"outage < 10s\"",
             "  ${ROOT-COMMAND-NAME} sim kill-master --at 19.5 --fault \"pause = 7003, for = 5s\"",
             "  ${ROOT-COMMAND-NAME} sim kill-master --at 12.5 --ask \"CLUSTER NODES\" --node 7002",
             "  ${ROOT-COMMAND-NAME} sim my-scenario.conf --shrink",
@@ -117,7 +116,7 @@ public final class SimCommand implements Callable<Integer> {
             description = "Lists a dozen built-in scenarios to start from; with --all, every one.")
     private boolean list;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Runs one seed (default: 1).")
+    @Option(names = "--seed", paramLabel = "N", description = "Runs one seed (default: 1; with a limit and without --watch, the seeds 1 to 30).")
     private @Nullable String seed;
 
     @Option(
@@ -223,12 +222,25 @@ public final class SimCommand implements Callable<Integer> {
             return runKnownBug(new KnownBugRunner(scenarioName, options, writer()));
         Scenario scenario = options.loadScenario(scenarioName);
 
-        if (!scenario.schedule().cases().isEmpty()) return runSweep();
+        if (!scenario.schedule().cases().isEmpty()) {
+            checkOutputDirectory(seeds != null);
+            return runSweep();
+        }
         if (seeds != null) return runSeeds(scenario, seeds.toRange(1));
+        if (judgesManySeeds(scenario)) {
+            checkOutputDirectory(/* hasManySeeds= */ true);
+            return runSeeds(scenario, SeedRange.defaultFor(scenario));
+        }
+        checkOutputDirectory(/* hasManySeeds= */ false);
         long seedValue = seed == null ? scenario.seed().orElse(1) : parseSeed(seed);
         if (at != null && ask.isRequested())
             return ask.run(scenario, seedValue, at, options.commandLineBuilder(scenarioName), spec);
         return at == null ? runSeed(scenario, seedValue) : runBranch(scenario, seedValue, at);
+    }
+
+    /// A live page, a branch and a saved run are each about one seed.
+    private boolean judgesManySeeds(Scenario scenario) {
+        return seed == null && at == null && saveFile == null && !pageOptions.isWatching() && SeedRange.defaultFor(scenario).count() > 1;
     }
 
     private int runSweep() throws IOException, InterruptedException {
@@ -243,7 +255,7 @@ public final class SimCommand implements Callable<Integer> {
                 "--watch");
         Sweep grid = sweep.toSweep(options.settings());
         SeedRange range =
-                seeds == null ? SeedRange.of(1, Sweep.DEFAULT_SEED_COUNT) : seeds.toRange(1);
+                seeds == null ? SeedRange.DEFAULT : seeds.toRange(1);
         if (seed != null) range = SeedRange.of(parseSeed(seed), 1);
         List<Variant> variants =
                 grid.variants(
@@ -340,15 +352,17 @@ public final class SimCommand implements Callable<Integer> {
                     "--out would overwrite the input "
                             + scenarioName
                             + ". Name another directory.");
-        if (outputDirectory != null) {
-            Optional<String> conflict =
-                    OutputDirectory.findConflict(outputDirectory, seeds != null);
-            if (conflict.isPresent()) throw usageError(conflict.get());
-        }
+        if (seeds != null || sweep.isSweep() || isKnownBugComparison()) checkOutputDirectory(seeds != null);
         Path parent = saveFile == null ? null : saveFile.toAbsolutePath().getParent();
         if (parent != null
                 && (!Files.isDirectory(parent) || OutputPath.findWriteProblem(parent).isPresent()))
             throw usageError("--save: " + parent + " is not a writable directory.");
+    }
+
+    private void checkOutputDirectory(boolean hasManySeeds) throws IOException {
+        if (outputDirectory == null) return;
+        Optional<String> conflict = OutputDirectory.findConflict(outputDirectory, hasManySeeds);
+        if (conflict.isPresent()) throw usageError(conflict.get());
     }
 
     private void checkRunOn() {

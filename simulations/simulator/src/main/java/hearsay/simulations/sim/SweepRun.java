@@ -39,8 +39,7 @@ public record SweepRun(
         if (directory.isPresent()) {
             Optional<String> conflict = OutputDirectory.findSummaryConflict(directory.get());
             if (conflict.isPresent())
-                throw new CommandFailedException(
-                        InvalidScenarioException.EXIT_CODE, conflict.get());
+                throw CommandFailedException.usage(conflict.get());
         }
         Results results =
                 runner.run(

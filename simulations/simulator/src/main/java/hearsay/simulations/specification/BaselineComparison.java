@@ -43,7 +43,7 @@ record BaselineComparison(Change change, String reason, Optional<Long> seed) {
         Outcome outcome() {
             return switch (this) {
                 case BASELINE, UNCHANGED, FIXED, FAILS_ON_BOTH -> Outcome.PASSED;
-                case CANNOT_TELL -> Outcome.INCONCLUSIVE;
+                case CANNOT_TELL -> Outcome.UNDECIDED;
                 case REGRESSION -> Outcome.VIOLATED;
             };
         }

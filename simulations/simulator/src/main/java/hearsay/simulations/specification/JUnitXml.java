@@ -97,7 +97,7 @@ final class JUnitXml {
     private static String elementOf(RuleTable.Cell cell) {
         return switch (cell.outcome()) {
             case VIOLATED -> "failure";
-            case UNDECIDED, INCONCLUSIVE -> "error";
+            case UNDECIDED -> "error";
             case PASSED ->
                     cell.result().status().compareTo(Status.PASSED_DESPITE_MARK) <= 0
                             ? "system-out"

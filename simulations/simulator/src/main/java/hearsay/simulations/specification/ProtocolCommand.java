@@ -1,5 +1,7 @@
 package hearsay.simulations.specification;
 
+import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.console.InterruptHook;
@@ -50,13 +52,13 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         mixinStandardHelpOptions = true,
         header = "Tests the rules of Cluster, Sentinel and replication, in virtual time.",
-        exitCodeOnExecutionException = 70,
+        
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:each test passed, or failed where it is marked to",
             "1:a test failed; with --baseline, a test did worse than on the baseline",
             "2:the command line is invalid",
-            "4:a test could not tell",
+            "4:a test is undecided",
             "64:a test is invalid, or cannot run on a server",
             "70:an internal error occurred"
         },
@@ -99,8 +101,8 @@ public final class ProtocolCommand implements Callable<Integer> {
             names = "--seeds",
             paramLabel = SeedsOption.LABEL,
             converter = SeedsOption.Converter.class,
-            description = "Runs each test with this many seeds, or with this range (default: 1).")
-    private SeedsOption seeds = SeedsOption.ofCount(1);
+            description = "Runs each test with this many seeds, or with this range (default: 1, or 30 for a test with a limit).")
+    private Optional<SeedsOption> seeds = Optional.empty();
 
     @Option(
             names = "--seed",
@@ -160,21 +162,19 @@ public final class ProtocolCommand implements Callable<Integer> {
             List<ProtocolTest> tests =
                     ProtocolTest.load(names, name -> guard.read(name, values, areAllReal));
             return finish(runAll(tests, servers, out), out);
-        } catch (InvalidScenarioException e) {
-            spec.commandLine().getErr().println(e.text());
-            return InvalidScenarioException.EXIT_CODE;
         } finally {
             out.flush();
         }
     }
 
     private void validateOptions() {
-        seeds.checkAgainstSeed(spec);
+        seeds.ifPresent(chosen -> chosen.checkAgainstSeed(spec));
+ int seedCount = seeds.map(SeedsOption::count).orElse(1);
         String error = report.validationError();
         if (baseline != null && serverNames.isEmpty())
             error = "--baseline needs a --server to compare with it.";
-        if (seeds.count() > MAX_SEEDS)
-            error = "--seeds must be from 1 to %s, but was %s.".formatted(MAX_SEEDS, seeds.count());
+        if (seedCount > MAX_SEEDS)
+            error = "--seeds must be from 1 to %s, but was %s.".formatted(MAX_SEEDS, seedCount);
         if (junitFile != null)
             error =
                     Files.isDirectory(junitFile)
@@ -196,14 +196,18 @@ public final class ProtocolCommand implements Callable<Integer> {
         return 0;
     }
 
+    private SeedRange seedsFor(Scenario test) {
+        if (seeds.isEmpty() && firstSeed == null) return SeedRange.defaultFor(test);
+        return seeds.orElse(SeedsOption.ofCount(1)).toRange(firstSeed != null ? firstSeed : test.seed().orElse(1));
+    }
+
     /// @throws InvalidScenarioException naming each test that one of the servers cannot run
     private List<RuleRuns> plan(List<ProtocolTest> tests, List<ServerColumn> servers) {
         List<RuleRuns> runs = new ArrayList<>();
         List<InvalidScenarioException.Problem> mistakes = new ArrayList<>();
         for (ProtocolTest test : tests) {
-            SeedRange range =
-                    seeds.toRange(firstSeed != null ? firstSeed : test.scenario().seed().orElse(1));
             var scenario = criteria.applyTo(test.scenario());
+ SeedRange range = seedsFor(scenario);
             try {
                 for (ServerColumn server : servers)
                     runs.add(server.plan(scenario, range, report.isRequested()));
@@ -282,7 +286,8 @@ public final class ProtocolCommand implements Callable<Integer> {
         serverNames.forEach(name -> arguments.addAll(List.of("--server", name)));
         if (firstSeed != null) arguments.addAll(List.of("--seed", firstSeed.toString()));
         arguments.addAll(criteria.criteria().toArguments());
-        arguments.addAll(List.of("--seeds", seeds.toString(), "--report"));
+        seeds.ifPresent(chosen -> arguments.addAll(List.of("--seeds", chosen.toString())));
+ arguments.add("--report");
         Verdict verdict = RuleTable.verdictOf(rows, results.verdict(), runs);
         var table = new RuleTable(servers, rows, verdict, command(arguments.stream(), settings));
         return baseline == null ? table : table.judgedByBaseline();
@@ -362,11 +367,6 @@ public final class ProtocolCommand implements Callable<Integer> {
         if (junitFile != null) JUnitXml.write(table, junitFile);
         report.write(table, out);
         JsonReport.put(out, "result", table.verdict().toJson());
-        return exitCodeOf(table.verdict().outcome());
-    }
-
-    /// Returns the exit code of a verdict. In this command, 2 means an invalid command line.
-    public static int exitCodeOf(Outcome outcome) {
-        return (outcome == Outcome.UNDECIDED ? Outcome.INCONCLUSIVE : outcome).exitCode();
+        return table.verdict().exitCode();
     }
 }

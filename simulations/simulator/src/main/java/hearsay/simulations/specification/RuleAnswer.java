@@ -78,8 +78,7 @@ record RuleAnswer(RuleTable table, boolean showsAll) {
         if (verdict.outcome() == Outcome.PASSED)
             return Headline.ofPass(
                     /* hasCriteria= */ true, List.of(), verdict, describePass(isComparison));
-        Outcome outcome =
-                verdict.outcome() == Outcome.VIOLATED ? Outcome.VIOLATED : Outcome.INCONCLUSIVE;
+        Outcome outcome = verdict.outcome();
         List<String> tests = testsWith(cell -> cell.outcome() == outcome);
         if (outcome == Outcome.VIOLATED)
             return new Headline(

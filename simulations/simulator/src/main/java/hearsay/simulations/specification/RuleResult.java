@@ -47,7 +47,7 @@ public record RuleResult(Status status, long seed, String detail, Optional<Strin
         static Status of(Outcome outcome) {
             return switch (outcome) {
                 case PASSED -> PASSED;
-                case UNDECIDED, INCONCLUSIVE -> CANNOT_TELL;
+                case UNDECIDED -> CANNOT_TELL;
                 case VIOLATED -> FAILED;
             };
         }

@@ -61,8 +61,7 @@ public final class RuleRuns {
         scenario =
                 unmet.isPresent()
                         ? test.withoutCriteria()
-                        : server.apply(test)
-                                .withCriteria(Criteria.ALL_CONCLUSIVE.with(test.criteria()));
+                        : server.apply(test).withCriteria(test.criteria());
         this.server = server;
         this.seeds = seeds;
         this.needsDiagram = needsDiagram;
@@ -119,16 +118,16 @@ public final class RuleRuns {
         counts.recordLoggedEvents();
     }
 
-    /// Returns the warnings that other tests may have about the methods that this one has called.
+    /// Returns the notes that other tests may have about the methods that this one has called.
     Stream<Doubt> settledDoubts() {
         return scenario.world().rules().stream()
                 .flatMap(rules -> consultedRules.stream().map(rules::untested));
     }
 
-    /// Most tests have nothing to do with a given rule, which does not make them inconclusive.
+    /// Most tests have nothing to do with a given rule, which does not make them undecided.
     private RunResult excuseUnusedRules(RunResult run) {
         boolean hasNoOtherGap =
-                Doubts.at(Level.INCONCLUSIVE, run.doubts()).stream()
+                Doubts.gaps(run.doubts()).stream()
                         .map(Doubt::kind)
                         .toList()
                         .equals(List.of(Kind.UNUSED_RULES));

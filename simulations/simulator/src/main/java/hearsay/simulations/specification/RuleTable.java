@@ -59,7 +59,7 @@ record RuleTable(List<ServerColumn> servers, List<Row> rows, Verdict verdict, St
             if (comparison.isPresent()) return comparison.get().change().outcome();
             return switch (result.status()) {
                 case FAILED -> Outcome.VIOLATED;
-                case CANNOT_TELL -> Outcome.INCONCLUSIVE;
+                case CANNOT_TELL -> Outcome.UNDECIDED;
                 default -> Outcome.PASSED;
             };
         }

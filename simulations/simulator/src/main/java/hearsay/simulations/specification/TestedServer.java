@@ -103,6 +103,6 @@ public record TestedServer(
                                         label,
                                         name(),
                                         build.release().isValkey() ? "9.1.0" : "8.4.0"))
-                .map(Kind.DEVELOPMENT_BUILD::of);
+                .map(Kind.REAL_SERVERS::of);
     }
 }

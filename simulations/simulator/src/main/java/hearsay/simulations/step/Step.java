@@ -20,8 +20,8 @@ public record Step(int line, Action action, Optional<KnownFailure> knownFailure)
 
     public sealed interface Action {}
 
-    /// @param isOptional whether the fault may have no effect
-    public record Inject(ScheduledFault fault, boolean isOptional) implements Action {}
+    
+    public record Inject(ScheduledFault fault) implements Action {}
 
     /// Sends a command to each selected node.
     ///
@@ -166,8 +166,8 @@ public record Step(int line, Action action, Optional<KnownFailure> knownFailure)
         return new Step(
                 line,
                 switch (action) {
-                    case Inject(var fault, var isOptional) ->
-                            new Inject(fault.shiftPorts(offset), isOptional);
+                    case Inject(var fault) ->
+                            new Inject(fault.shiftPorts(offset));
                     case Send(
                                     var nodes,
                                     var command,

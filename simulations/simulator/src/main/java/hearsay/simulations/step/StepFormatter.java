@@ -37,12 +37,12 @@ public final class StepFormatter {
 
     private static String of(Step.Action action, UnaryOperator<String> formatCommand) {
         return switch (action) {
-            case Step.Inject(var fault, var isOptional) ->
+            case Step.Inject(var fault) ->
                     FaultFormatter.formatFault(fault.fault(), fault.target())
                             + fault.duration()
                                     .map(time -> ", for = " + Quantities.of(time))
                                     .orElse("")
-                            + (isOptional ? ", optional = yes" : "");
+                            + (fault.isOptional() ? ", optional = yes" : "");
             case Step.Send(
                             var nodes,
                             var order,

@@ -168,9 +168,9 @@ public final class StepRunner {
         Optional<Injection> injection = scheduler.injectNow(inject.fault(), cause);
         injection.ifPresent(each -> {
             context.setIt(each.target().ports());
-            if (!inject.isOptional()) injected.add(new Injected(step, each));
+            if (!inject.fault().isOptional()) injected.add(new Injected(step, each));
         });
-        if (injection.isEmpty() && !inject.isOptional())
+        if (injection.isEmpty() && !inject.fault().isOptional())
             end(step, Status.UNDECIDED, "It selects no node.");
         else end(new Result(step, Status.PASSED, startNanos, ""));
     }

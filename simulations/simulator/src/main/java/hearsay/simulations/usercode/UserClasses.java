@@ -1,5 +1,6 @@
 package hearsay.simulations.usercode;
 
+import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.runtime.StuckWorkerDetector;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.File;
@@ -52,7 +53,7 @@ public final class UserClasses {
                         detector.poll()
                                 .ifPresent(blocked -> {
                                     System.err.println(blocked.getMessage());
-                                    Runtime.getRuntime().exit(InvalidScenarioException.EXIT_CODE);
+                                    Runtime.getRuntime().exit(CommandFailedException.INVALID_FILE);
                                 });
         var _ =
                 Executors.newSingleThreadScheduledExecutor(

@@ -142,7 +142,7 @@ final class BinaryProcess implements SimulatedProcess, ServerHost {
     @Override
     public long chargeSnapshot(long dataBytes) {
         if (dataBytes < MIN_TIMED_BYTES) return 0;
-        host.addDoubt(Kind.MODEL_DIFFERENCE.of(UNCHARGED_NOTICE));
+        host.addDoubt(Kind.IGNORED_DIRECTIVE.of(UNCHARGED_NOTICE));
         var rates = context.plan.platform().data().orElse(DataPlan.EMPTY).rates();
         // Whole megabytes keep small differences between allocations out of the history.
         return DataPlan.time(dataBytes / MB * MB, rates.snapshot()).toNanos();

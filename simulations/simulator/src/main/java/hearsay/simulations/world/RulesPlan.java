@@ -63,7 +63,7 @@ public record RulesPlan(RulesClass rulesClass, List<String> targets) {
                 .formatted(this, String.join(" or ", rulesClass.overrides()));
     }
 
-    /// Returns the warning about a method that no run has called.
+    /// Returns the note on a method that no run has called.
     public Doubt untested(String rule) {
         return Kind.UNTESTED_RULE.about(
                 rule,

@@ -102,7 +102,7 @@ final class SimulatedData implements DeclaredData {
         boolean evictsAnyKey =
                 node != null && !node.server().settings().memory().policy().isVolatile();
         host.addDoubt(
-                (evictsAnyKey ? Kind.MEMORY_MODEL : Kind.MODEL_DIFFERENCE).of(EVICTION_NOTICE));
+                (evictsAnyKey ? Kind.MEMORY_MODEL : Kind.IGNORED_DIRECTIVE).of(EVICTION_NOTICE));
     }
 
     @Override

@@ -362,7 +362,7 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
     List<Doubt> modelDifferences() {
         if (member == null || !member.hasSeenReplicaCycle()) return List.of();
         return List.of(
-                Doubt.Kind.MODEL_DIFFERENCE.of(
+                Doubt.Kind.IGNORED_DIRECTIVE.of(
                         "Two nodes were replicas of each other. A real server can then loop forever (valkey#651), which the model does not do; check with --server."));
     }
 

@@ -602,7 +602,7 @@ public final class World implements AutoCloseable {
         if (plan.heartbeatMode() == HeartbeatMode.FAST
                 && hosts.values().stream().anyMatch(host -> host.disk().wasSlowedDown()))
             doubts.add(
-                    Kind.MODEL_DIFFERENCE.about(
+                    Kind.IGNORED_DIRECTIVE.about(
                             "heartbeats",
                             "With fast heartbeats, a slow disk does not stall the saves of nodes.conf, as it does on real servers. Use heartbeats = exact."));
         rulesMonitor.ifPresent(monitor -> doubts.addAll(monitor.doubts()));

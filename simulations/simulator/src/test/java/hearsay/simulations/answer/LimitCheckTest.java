@@ -1,5 +1,6 @@
 package hearsay.simulations.answer;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.check.Evidence;
@@ -28,16 +29,14 @@ class LimitCheckTest {
             rows.add(
                     new RunRow(
                             rows.size() + 1,
-                            Outcome.PASSED,
-                            new Readings(
+                            Outcome.PASSED, false, new Readings(
                                     List.of(limit.metric().of(value)), List.of(Evidence.values())),
-                            Optional.empty(),
-                            Optional.empty()));
-        return LimitCheck.of(limit, criteria, rows, values.length, List.of());
+                            Optional.empty(), Optional.empty(), List.of()));
+ return LimitCheck.of(limit, criteria, rows, values.length);
     }
 
     private static Criteria confident() {
-        return new Criteria(List.of(), Criteria.parseConfidence("95%"), false, Optional.empty());
+        return new Criteria(List.of(), Criteria.parseConfidence("95%"), false, List.of());
     }
 
     @ParameterizedTest
@@ -47,20 +46,20 @@ class LimitCheckTest {
                     """
                     worst outage < 1min               | maximum | outage                   | <  | 60000
                     Worst-case availability ≥ 99.9 %  | minimum | availability             | >= | 99.9
-                    availability > 0.999              | median  | availability             | >  | 99.9
+                    availability > 0.999              | minimum | availability             | >  | 99.9
                     P99(outage) <= 2 sec              | p99     | outage                   | <= | 2000
                     outage.p95<2S                     | p95     | outage                   | <  | 2000
                     99th percentile of failover < 5s  | p99     | failover                 | <  | 5000
                     p999 outage < 5s                  | p99.9   | outage                   | <  | 5000
                     max lost_writes == 0              | maximum | lost acknowledged writes | =  | 0
                     worst p99 latency < 50ms          | maximum | latency p99              | <  | 50
-                    p99 latency < 50ms                | median  | latency p99              | <  | 50
+                    p99 latency < 50ms                | maximum | latency p99              | <  | 50
                     max latency < 1s                  | maximum | latency longest          | <  | 1000
-                    longest failover < 9s             | median  | longest failover         | <  | 9000
+                    longest failover < 9s             | maximum | failover                 | <  | 9000
                     worst useful share > 0.95         | minimum | useful share             | >  | 95
                     worst useful share > 1            | minimum | useful share             | >  | 100
                     worst peak memory share < 0.8     | maximum | peak memory share        | <  | 80
-                    lost of what was acknowledged < 1 | median  | lost of what was acknowledged | < | 1
+                    lost of what was acknowledged < 1 | maximum | lost of what was acknowledged | < | 1
                     worst peak memory < 2G            | maximum | peak memory              | <  | 1907.3486328125
                     worst peak memory < 512M          | maximum | peak memory              | <  | 488.28125
                     worst outage < 2m                 | maximum | outage                   | <  | 120000
@@ -82,7 +81,7 @@ class LimitCheckTest {
     @Test
     void released_limits_keep_their_metric_and_statistic() {
         for (MetricId metric : StandardMetrics.all())
-            for (String prefix : List.of("", "most ", "least ", "all ", "mean ", "p99.9 ")) {
+            for (String prefix : List.of("most ", "least ", "all ", "mean ", "p99.9 ")) {
                 Limit limit = Limit.parse(prefix + metric.name() + " < 5");
                 assertThat(limit.metric()).isEqualTo(metric);
                 assertThat(limit.aggregate().prefix()).isEqualTo(prefix);
@@ -99,22 +98,28 @@ class LimitCheckTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "outage < 50ms",
-                "p75 availability > 1%",
-                "most availability > 50%",
-                "all availability > 99%",
-                "p25 outage < 1s"
-            })
-    void limit_that_hides_bad_runs_warns_and_is_undecided_in_strict_mode(String limit) {
-        double[] values = {10, 20, 30, 100};
+    @CsvSource({
+        "outage < 50ms, VIOLATED",
+        "outage <= 100ms, PASSED",
+        "median outage < 50ms, PASSED",
+        "availability > 15%, VIOLATED",
+        "availability >= 10%, PASSED",
+        "failovers = 20, VIOLATED",
+        "failovers = 100, VIOLATED",
+        "failovers = 10, VIOLATED"
+    })
+    void limit_without_a_statistic_holds_for_every_run(String limit, Outcome outcome) {
+        assertThat(check(limit, Criteria.NONE, 10, 20, 20, 20, 100).outcome()).isEqualTo(outcome);
+    }
 
-        assertThat(check(limit, Criteria.NONE, values).outcome()).isEqualTo(Outcome.PASSED);
-        assertThat(check(limit, Criteria.NONE, values).warning()).isPresent();
-        assertThat(check(limit, Criteria.STRICT, values).outcome()).isEqualTo(Outcome.UNDECIDED);
-        assertThat(check("median outage < 50ms", Criteria.STRICT, values).outcome())
-                .isEqualTo(Outcome.PASSED);
+    @Test
+    void equality_is_met_if_every_run_has_the_value() {
+        assertThat(check("failovers = 2", Criteria.NONE, 2, 2).outcome()).isEqualTo(Outcome.PASSED);
+    }
+
+    @Test
+    void sum_that_reads_like_every_run_is_refused() {
+        assertThatThrownBy(() -> Limit.parse("all availability > 99%")).hasMessageContaining("write sum in place of all");
     }
 
     /// The numbers are those of Wilks' tolerance limits.
@@ -182,9 +187,9 @@ class LimitCheckTest {
         var unfinished = Reading.between(Double.NaN, 9000, Double.POSITIVE_INFINITY, "unfinished");
         var readings =
                 new Readings(List.of(limit.metric().of(unfinished)), List.of(Evidence.values()));
-        var row = new RunRow(1, Outcome.PASSED, readings, Optional.empty(), Optional.empty());
+        var row = new RunRow(1, Outcome.PASSED, false, readings, Optional.empty(), Optional.empty(), List.of());
 
-        assertThat(LimitCheck.of(limit, Criteria.NONE, List.of(row), 1, List.of()).outcome())
+        assertThat(LimitCheck.of(limit, Criteria.NONE, List.of(row), 1).outcome())
                 .isEqualTo(outcome);
     }
 }

@@ -65,10 +65,7 @@ class OutcomeReportIT {
                 OptionalDouble.of(lost),
                 CLIENTS_DESCRIPTION,
                 Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                verdict,
+                Optional.empty(), List.of(), false, List.of(), verdict,
                 alarms,
                 false,
                 List.of(Evidence.values()),
@@ -323,7 +320,7 @@ class OutcomeReportIT {
         assertThat(
                         answerTo(
                                 "world { masters = 1, replicas = 0 }, faults = [{ at = 1s, halves = all }]"))
-                .startsWith("INCONCLUSIVE");
+                .startsWith("UNDECIDED");
     }
 
     private static String answerTo(String keys) throws Exception {
@@ -420,7 +417,7 @@ class OutcomeReportIT {
     }
 
     @Test
-    void harm_of_an_inconclusive_run_is_not_denied() {
+    void harm_of_an_undecided_run_is_not_denied() {
         var harmed = run(2, 0, 5, withMissingFault(), List.of("7003 loops."));
 
         assertThat(describe(List.of(run(1, 0, 0), harmed)))
@@ -459,9 +456,6 @@ class OutcomeReportIT {
                         MetricId.LOST_WRITES.of(run.lost().orElse(0)));
         return new RunRow(
                 run.seed(),
-                run.verdict().outcome(),
-                run.readings(metrics),
-                Optional.empty(),
-                Optional.empty());
+                run.verdict().outcome(), run.verdict().hasGap(), run.readings(metrics), Optional.empty(), Optional.empty(), List.of());
     }
 }

@@ -155,8 +155,7 @@ class StudiesIT {
                 new Criteria(
                         List.of(Limit.parse("worst outage < 2m")),
                         OptionalDouble.empty(),
-                        false,
-                        Optional.empty());
+                        false, List.of());
 
         assertThat(Study.combine(study("down-after"), user).limits())
                 .extracting(Limit::text)
@@ -167,23 +166,25 @@ class StudiesIT {
                         "worst failover < 5m",
                         "least full syncs > 0",
                         "worst unfinished full syncs < 1");
-        assertThat(Study.UPGRADE.goals(judged(study("upgrade"), "worst outage < 1m")))
+        assertThat(Study.UPGRADE.unlimitedGoals(judged(study("upgrade"), "worst outage < 1m")))
                 .extracting(Limit::text)
                 .containsExactly("worst lost writes < 1");
     }
 
     @Test
-    void many_shards_do_not_dilute_the_loss_and_a_missed_goal_only_warns() {
+    void goal_is_a_limit_which_many_shards_do_not_dilute() {
         Verdict verdict = Verdict.of(ScenarioRun.of(study("min-replicas", "world.masters=6"), 1));
 
-        assertThat(verdict.outcome()).isEqualTo(Outcome.PASSED);
-        assertThat(verdict.doubts()).extracting(Doubt::kind).contains(Doubt.Kind.MISSED_GOAL);
+        assertThat(verdict.limits())
+                .filteredOn(limit -> limit.outcome() == Outcome.VIOLATED)
+                .extracting(LimitResult::limit)
+                .containsExactly("worst lost writes < 15");
     }
 
     @Test
     void confidence_is_not_asked_of_the_studys_own_limits() throws Exception {
         Scenario study = judged(study("upgrade", "data=1mb"), "median outage < 5s");
-        var confident = new Criteria(List.of(), OptionalDouble.of(0.6), false, Optional.empty());
+        var confident = new Criteria(List.of(), OptionalDouble.of(0.6), false, List.of());
         var variant =
                 Variant.of(
                         study.withCriteria(study.criteria().with(confident)), SeedRange.of(1, 2));
@@ -214,7 +215,7 @@ class StudiesIT {
 
     @Test
     void upgrade_without_data_has_no_limit_on_it() {
-        assertThat(study("upgrade", "data=0").criteria().limits()).isEmpty();
+        assertThat(study("upgrade", "data=0").criteria().limits()).noneMatch(limit -> limit.text().contains("declared data"));
     }
 
     @Test
@@ -224,13 +225,10 @@ class StudiesIT {
                                 "\n",
                                 Answer.of(
                                                 ScenarioRun.of(
-                                                        study(
-                                                                "node-timeout",
-                                                                "timeout=2s",
-                                                                "restart=8s"),
+                                                        judged(study("node-timeout", "timeout=2s", "restart=8s"), "outage < 1m"),
                                                         1))
                                         .sentences()))
-                .contains("missed-goal")
+                .contains("PASSED WITH HARM", "the study's goal 'worst needless failovers < 1' is missed")
                 .doesNotContain("cluster-node-timeout below", "In redis.conf");
     }
 
@@ -257,7 +255,7 @@ class StudiesIT {
 
         assertThat(results.approved())
                 .as(text)
-                .filteredOn(each -> !each.missesGoal())
+                
                 .extracting(Candidate::label)
                 .containsExactly(approved);
         assertThat(text.lines()).as(text).hasSizeLessThanOrEqualTo(24);

@@ -48,12 +48,12 @@ class VerdictTest {
                     faults = [{ at = 0s, pause = 7004, for = 1ms }, { between = [0s, 3s], mean = 200ms, failover = 7000 }] | no node accepted
                     workloads = [{ kind = lists, until = 1s }], faults = [{ at = 2s, crash = 7003 }] | end before the first fault
                     """)
-    void run_that_misses_its_point_is_inconclusive(String text, String reason) {
+    void run_that_misses_its_point_is_undecided(String text, String reason) {
         RunResult run = run((text.startsWith("workloads") ? "" : LISTS) + "lasts = 3s\n" + text);
 
         assertThat(Verdict.of(run).exitCode()).isEqualTo(4);
         assertThat(String.join(" ", OutcomeReport.of(run))).contains(reason);
-        assertThat(Answer.of(run).headline().label()).isEqualTo("INCONCLUSIVE");
+        assertThat(Answer.of(run).headline().label()).isEqualTo("UNDECIDED");
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package hearsay.simulations.runner;
 
+import java.util.OptionalDouble;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.answer.Outcome;
@@ -58,7 +59,7 @@ class ExperimentIT {
         assertThat(partial.first().runs()).extracting(SeedResult::seed).containsExactly(7L, 8L);
         assertThat(partial.verdict().gaps()).containsExactly("Only 2 of 3 runs were made.");
 
-        Results resumed = experiment(CALM.withCriteria(Criteria.STRICT), List.of(), true).run();
+        Results resumed = experiment(CALM.withCriteria(new Criteria(List.of(), OptionalDouble.empty(), true, List.of())), List.of(), true).run();
 
         assertThat(simulated).containsExactly(9L);
         assertThat(resumed.first().runs())

@@ -127,12 +127,12 @@ class ClientFaultScenarioTest {
     }
 
     @Test
-    void fault_that_never_matched_makes_the_run_inconclusive() {
+    void fault_that_never_matched_makes_the_run_undecided() {
         var result = run(scenario("", "{ at = 1s, drop-reply = all, key = conter }", ""));
 
         assertThat(answer(result))
                 .startsWith(
-                        "INCONCLUSIVE: The fault 'at = 1s, drop-reply = all, key = \"conter\"' never matched a command.");
+                        "UNDECIDED: The fault 'at = 1s, drop-reply = all, key = \"conter\"' never matched a command.");
     }
 
     @Test
@@ -157,7 +157,7 @@ class ClientFaultScenarioTest {
                                 .coverageGaps())
                 .isEmpty();
         assertThat(answer(run(scenario("", often.formatted("skip = 1"), ""))))
-                .contains("INCONCLUSIVE", "100 were already active");
+                .contains("UNDECIDED", "100 were already active");
     }
 
     @Test

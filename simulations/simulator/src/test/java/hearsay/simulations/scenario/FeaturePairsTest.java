@@ -25,7 +25,7 @@ class FeaturePairsTest {
     /// - A dropped PING is not repeated while its peer keeps sending, so a FAIL flag stays.
     private static final String SLOWEST_RECOVERY = "4m";
 
-    /// The number of inconclusive runs, and of the violations of each invariant.
+    /// The number of undecided runs, and of the violations of each invariant.
     private final Map<String, Integer> counts = new TreeMap<>();
 
     @TestFactory
@@ -72,7 +72,7 @@ class FeaturePairsTest {
     }
 
     private void count(Combination combination, RunResult result) {
-        if (!result.coverageGaps().isEmpty()) counts.merge("inconclusive", 1, Integer::sum);
+        if (!result.coverageGaps().isEmpty()) counts.merge("undecided", 1, Integer::sum);
         for (InvariantResult verdict : result.verdicts()) {
             if (!(verdict instanceof InvariantResult.Violated violation)) continue;
             counts.merge(violation.invariant().name(), 1, Integer::sum);

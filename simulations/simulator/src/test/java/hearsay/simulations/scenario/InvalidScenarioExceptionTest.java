@@ -62,7 +62,7 @@ class InvalidScenarioExceptionTest {
                 bad.conf: 4: unknown word 'pasue'; expected 'pause', or one of %s
                 bad.conf: 5: for: '5' is not a duration; expected a number with one of the units ns, us, ms, s, m, h, d, as in 500ms
                 bad.conf: 6: a fault without a time; expected at, every, between or on
-                bad.conf: 8: unknown word 'wordlaods'; expected 'workloads', or one of about, accept, claim, command-log, conclusive, confidence, each, ends-when-healthy, exhibit, faults, fix, format, invariants, lasts, limits, paired-faults, parameters, seed, settles, steps, strict, workloads, world\
+                bad.conf: 8: unknown word 'wordlaods'; expected 'workloads', or one of about, accept, claim, command-log, confidence, each, ends-when-healthy, exhibit, faults, fix, format, invariants, lasts, limits, parameters, seed, settles, steps, strict, workloads, world\
                 """
                         .formatted(
                                 "after, at, bandwidth, between, bridge, busy, clock-drift, clock-jump,"

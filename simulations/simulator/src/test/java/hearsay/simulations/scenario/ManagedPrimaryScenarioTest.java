@@ -103,7 +103,7 @@ class ManagedPrimaryScenarioTest {
     }
 
     @Test
-    void failover_without_a_replica_makes_the_run_inconclusive() {
+    void failover_without_a_replica_makes_the_run_undecided() {
         String faults = "{ at = 1s, crash = 7001 }, { at = 3s, failover = any master }";
 
         assertThat(answer(run(scenario("", faults)))).contains("did not replace the master");

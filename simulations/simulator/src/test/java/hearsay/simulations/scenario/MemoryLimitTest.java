@@ -271,7 +271,7 @@ class MemoryLimitTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1200mb, 100, INCONCLUSIVE", "1200mb, 0, PASSED", "2gb, 100, PASSED"})
+    @CsvSource({"1200mb, 100, UNDECIDED", "1200mb, 0, PASSED", "2gb, 100, PASSED"})
     void an_aof_rewrite_that_did_not_happen_must_clearly_fit(
             String limit, int percentage, Outcome outcome) {
         var result =

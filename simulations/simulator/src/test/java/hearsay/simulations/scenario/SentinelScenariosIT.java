@@ -38,7 +38,7 @@ class SentinelScenariosIT {
         var settings = new TreeMap<>(parameters);
         var result =
                 ScenarioRun.of(ScenarioCatalogue.scenario("sentinel-two-masters", settings), seed);
-        return metric(result, "longest failover") - metric(result, "failover");
+        return metric(result, "failover") - metric(result, "first failover");
     }
 
     private static double metric(RunResult result, String name) {

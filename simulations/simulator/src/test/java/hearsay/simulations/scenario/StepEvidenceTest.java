@@ -234,7 +234,7 @@ class StepEvidenceTest {
     }
 
     @Test
-    void rejected_pending_command_is_inconclusive_unless_a_step_reads_the_error() {
+    void rejected_pending_command_is_undecided_unless_a_step_reads_the_error() {
         String steps =
                 "{ send = 7000, client = a, command = \"BLPOP a 0\", pending = yes }, { never = elected, for = 1s }";
         assertExitCode(4, "cluster", steps);

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.doubt.Doubt.Kind;
-import hearsay.simulations.doubt.StrictLevel;
+
 import hearsay.simulations.runner.VariantResults;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,43 +22,57 @@ class StrictScenarioTest {
     private static final String BASE =
             "lasts = 2s, workloads = [{ kind = sets, clients = 1, rate = 20 }]\n";
 
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "no-effect | PASSED | faults = [{ at = 1s, send = 7003, command = FLUSHALL }]",
-                "ignored-directive | PASSED | world.redis-conf.tcp-keepalive = 60",
-                "early-end | UNDECIDED | ends-when-healthy = 1s, faults = [{ at = 1s, restart = 7003 }], limits = [\"worst availability > 50%\"]"
-            })
-    void warning_fails_the_level_all_unless_it_is_accepted(
-            String name, Outcome inStrictMode, String text) {
-        String strict = BASE + text + "\nstrict = ";
-        RunResult rejected = run(strict + "all, accept = weak-step");
+    @Test
+    void strict_mode_rejects_a_warning_unless_it_is_accepted() {
+        String text = BASE + "world.redis-conf.tcp-keepalive = 60\n";
+        RunResult rejected = run(text + "strict = yes, accept = busy-node");
 
         assertThat(outcomeOf(rejected)).isEqualTo(Outcome.UNDECIDED);
-        assertThat(answer(rejected)).contains("Warning (" + name + ")");
-        assertThat(outcomeOf(run(strict + "yes"))).isEqualTo(inStrictMode);
-        assertThat(outcomeOf(run(strict + "all, accept = " + name))).isEqualTo(Outcome.PASSED);
+        assertThat(answer(rejected)).contains("Warning (ignored-directive)");
+        assertThat(outcomeOf(run(text))).isEqualTo(Outcome.PASSED);
+        assertThat(outcomeOf(run(text + "strict = yes, accept = ignored-directive"))).isEqualTo(Outcome.PASSED);
     }
 
     @Test
-    void strict_mode_does_not_grow() {
-        assertThat(Stream.of(Kind.values()).filter(StrictLevel.STRICT::rejects).map(Kind::keyword))
-                .containsExactly("weak-limit", "early-end", "later-failover", "few-seeds");
+    void fault_without_effect_is_undecided_unless_it_is_optional() {
+        String fault = BASE + "faults = [{ at = 1s, send = 7003, command = FLUSHALL%s }]";
+
+        assertThat(outcomeOf(run(fault.formatted("")))).isEqualTo(Outcome.UNDECIDED);
+        assertThat(outcomeOf(run(fault.formatted(", optional = yes")))).isEqualTo(Outcome.PASSED);
     }
 
     @Test
-    void saved_scenario_keeps_its_level_and_acceptances() {
-        Scenario scenario = parse(BASE + "strict = all, accept = [weak-step, no-effect]");
+    void saved_scenario_keeps_its_strictness_and_optional_faults() {
+        Scenario saved = saveAndLoad(parse(BASE + "strict = yes, accept = [missed-peak, busy-node], faults = [{ at = 1s, crash = 7003, optional = yes }]"));
 
-        assertThat(saveAndLoad(scenario).criteria().toArguments())
-                .containsExactly("--accept=no-effect", "--accept=weak-step", "--strict=all");
+        assertThat(saved.criteria().toArguments())
+                .containsExactly("--accept=busy-node", "--accept=missed-peak", "--strict=true");
+        assertThat(saved.faults().getFirst().isOptional()).isTrue();
     }
 
     @Test
-    void misspelt_level_or_name_is_refused() {
-        assertThatThrownBy(() -> parse(BASE + "strict = al, accept = no-efect"))
-                .hasMessageContainingAll("'al' is not a strict level", "expected 'no-effect'");
+    void scenario_of_format_4_keeps_the_meaning_of_its_limits() {
+        Scenario saved = parse(BASE + """
+                format = 4, strict = all, accept = [no-effect, busy-node], conclusive = any, paired-faults = on
+                limits = ["lost writes = 0", "worst failover < 5s", "longest failover < 9s", "all availability > 99%", "p90 outage<1s"]
+                """);
+
+        assertThat(saveAndLoad(saved).criteria().toArguments())
+                .filteredOn(argument -> !argument.equals("--limit"))
+                .containsExactly(
+                        "median lost writes = 0",
+                        "worst first failover < 5s",
+                        "median longest failover < 9s",
+                        "sum availability > 99%",
+                        "p90 outage<1s",
+                        "--accept=busy-node",
+                        "--strict=true");
+    }
+
+    @Test
+    void former_level_or_misspelt_name_is_refused() {
+        assertThatThrownBy(() -> parse(BASE + "strict = all, accept = busy-nod"))
+                .hasMessageContainingAll("strict: 'all'", "expected 'busy-node'");
     }
 
     private static Outcome outcomeOf(RunResult run) {

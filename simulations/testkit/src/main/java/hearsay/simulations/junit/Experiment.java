@@ -48,7 +48,7 @@ public final class Experiment {
     private Experiment(String scenario, boolean isProtocolTest) {
         this.scenario = Objects.requireNonNull(scenario);
         this.isProtocolTest = isProtocolTest;
-        if (StrictLevel.isAllRequested()) add(Option.STRICT, "all");
+        
     }
 
     /// Creates an experiment with the seeds 1 to 30.
@@ -65,7 +65,7 @@ public final class Experiment {
     }
 
     /// Creates an experiment that runs protocol tests as `hearsay check protocol` does: with one
-    /// seed, on an exact version, and with their marks for known bugs.
+    /// seed unless they have a limit, on an exact version, and with their marks for known bugs.
     ///
     /// @param tests a file, a directory, a section or test of the specification, or else a resource
     ///   of the test
@@ -181,26 +181,18 @@ public final class Experiment {
         return replace(Option.CONFIDENCE, Double.toString(level));
     }
 
-    /// Makes a limit with a warning undecided, as `HEARSAY_STRICT=true` does.
+    /// Makes the experiment undecided if it has a warning that is not accepted, as
+    /// `HEARSAY_STRICT=true` does.
     public Experiment strict() {
-        return strict("true");
+        return add(Option.STRICT, "true");
     }
 
-    /// Raises the strict level to `true` or `all`. With `all`, every warning that is not accepted
-    /// makes the experiment undecided.
-    public Experiment strict(String level) {
-        return add(Option.STRICT, level);
-    }
-
-    /// Lets the experiment pass despite the warnings of one name, such as `no-effect`.
+    /// Lets the experiment pass despite the warnings of one name, such as `busy-node`.
     public Experiment acceptDoubt(String name) {
         return add(Option.ACCEPT, name);
     }
 
-    /// Accepts inconclusive runs if some other run is conclusive, as `hearsay sim` does by default.
-    public Experiment allowInconclusiveRuns() {
-        return add(Option.CONCLUSIVE, "any");
-    }
+    
 
     /// Runs a real `redis-server` or `valkey-server` in virtual time, on Linux. With several, the
     /// nodes take them in turn. A protocol test takes one, which may also be a version of the

@@ -16,7 +16,7 @@ public final class Metric<T> {
     public static final Metric<Duration> FAILOVER = time("failover");
 
     /// The longest time until a master that failed was replaced.
-    public static final Metric<Duration> LONGEST_FAILOVER = time("longest failover");
+    public static final Metric<Duration> FIRST_FAILOVER = time("first failover");
 
     /// The 99th percentile of the requests' latencies within one run.
     public static final Metric<Duration> LATENCY_P99 = time("latency p99");

@@ -4,11 +4,8 @@ package hearsay.simulations.junit;
 public enum Verdict {
     PASSED,
 
-    /// An invariant or a limit could not be decided.
+    /// The runs did not do what was asked, or their evidence does not decide.
     UNDECIDED,
-
-    /// The runs lacked something that the scenario set out to try.
-    INCONCLUSIVE,
 
     /// An invariant was violated, a step failed, or a limit was exceeded.
     VIOLATED

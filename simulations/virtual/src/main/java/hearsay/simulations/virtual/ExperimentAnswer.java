@@ -58,7 +58,7 @@ record ExperimentAnswer(
 
     @Override
     public String outcome() {
-        return (isInapplicable() ? Outcome.INCONCLUSIVE : results.verdict().outcome()).name();
+        return (isInapplicable() ? Outcome.UNDECIDED : results.verdict().outcome()).name();
     }
 
     private boolean isInapplicable() {
@@ -111,13 +111,7 @@ record ExperimentAnswer(
                         point.variant().replay(run.seed()),
                         commandsOf(point.variant()).replayCommand(run.seed()));
             }
-        boolean hasConclusiveRun =
-                results.variants().stream()
-                        .allMatch(point ->
-                                point.runs().stream().anyMatch(run -> !run.isInconclusive()));
-        return results.verdict().outcome() == Outcome.INCONCLUSIVE && hasConclusiveRun
-                ? "To judge only the conclusive runs, call allowInconclusiveRuns().\n"
-                : "";
+        return "";
     }
 
     @Override

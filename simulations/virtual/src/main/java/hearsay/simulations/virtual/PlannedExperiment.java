@@ -3,7 +3,7 @@ package hearsay.simulations.virtual;
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.check.Unit;
 import hearsay.simulations.doubt.Doubt.Kind;
-import hearsay.simulations.doubt.StrictLevel;
+
 import hearsay.simulations.hosting.Experiments.Argument;
 import hearsay.simulations.hosting.Experiments.Option;
 import hearsay.simulations.hosting.Experiments.Plan;
@@ -63,7 +63,7 @@ record PlannedExperiment(Plan plan) {
     private ExperimentAnswer runScenario(Sweep sweep) throws IOException, InterruptedException {
         List<Optional<ServerProgram>> programs =
                 all(Option.SERVER).stream().map(ServerOption::find).toList();
-        SeedRange seeds = seeds().orElse(SeedRange.of(1, Sweep.DEFAULT_SEED_COUNT));
+        SeedRange seeds = seeds().orElse(SeedRange.DEFAULT);
         List<Variant> variants =
                 sweep.variants(
                         settings -> load(settings, programs),
@@ -146,8 +146,7 @@ record PlannedExperiment(Plan plan) {
         if (scenario.programs().stream().anyMatch(program -> program.kind().equals("class")))
             throw new IllegalArgumentException(
                     "Experiment cannot run workloads with kind = class. Use VirtualTime.check, or hearsay sim --class-path.");
-        return scenario.withCriteria(
-                Criteria.ALL_CONCLUSIVE.with(Study.combine(scenario, criteria())));
+        return scenario.withCriteria(Study.combine(scenario, criteria()));
     }
 
     private ExperimentAnswer runProtocolTest(Sweep sweep) throws IOException, InterruptedException {
@@ -164,12 +163,11 @@ record PlannedExperiment(Plan plan) {
             throw new IllegalArgumentException(
                     "%s has %s tests. Name one of them, or call tests()."
                             .formatted(plan.scenario(), tests.size()));
-        Scenario test = tests.getFirst().scenario();
+        Scenario written = tests.getFirst().scenario();
+ Scenario test = written.withCriteria(written.criteria().with(criteria()));
         var runs =
                 new RuleRuns(
-                        test.withCriteria(test.criteria().with(criteria())),
-                        server,
-                        seeds().orElse(SeedRange.of(test.seed().orElse(1), 1)),
+                        test, server, seeds().orElse(SeedRange.defaultFor(test)),
                         /* needsDiagram= */ false);
         Results results = experimentOf(List.of(runs.variant())).run();
         SortedMap<String, String> settings = settings();
@@ -211,11 +209,7 @@ record PlannedExperiment(Plan plan) {
                 last(Option.CONFIDENCE)
                         .map(Criteria::parseConfidence)
                         .orElse(OptionalDouble.empty()),
-                all(Option.STRICT).stream()
-                        .map(StrictLevel::parse)
-                        .reduce(StrictLevel.OFF, StrictLevel::max),
-                all(Option.ACCEPT).stream().map(Kind::parseWarning).toList(),
-                last(Option.CONCLUSIVE).map(Criteria.Conclusive::parse));
+                !all(Option.STRICT).isEmpty(), all(Option.ACCEPT).stream().map(Kind::parseWarning).toList());
     }
 
     private static Limit limitOf(List<String> words) {

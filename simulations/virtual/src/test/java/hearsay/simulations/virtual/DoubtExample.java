@@ -60,39 +60,14 @@ record DoubtExample(String text, int seeds, Optional<String> server, boolean isS
                     of(
                             SHARD
                                     + "steps = [{ crash = 7001 }, { never = elected, node = 7001, for = 1s }]");
-            case NO_EFFECT ->
-                    of(PAIR + CLIENT + "faults = [{ at = 1s, full-disk = 7000, for = 500ms }]");
             case UNOBSERVED_FAULT ->
                     of(
                             PAIR
                                     + "workloads = [{ kind = sets, until = 1s }], faults = [{ at = 500ms, pause = 7001, for = 10ms }, { at = 1500ms, pause = 7000, for = 10ms }]");
             case INCOMPLETE_OPERATION ->
-                    of(SHARD + "faults = [{ at = 1900ms, rolling-restart = all }]");
-            case INCONCLUSIVE_RUN ->
-                    new DoubtExample(
-                            PAIR
-                                    + "conclusive = any, lasts = 6s, faults = [{ between = [0s, 4s], pause = 7001, for = 10ms }]",
-                            4,
-                            Optional.empty(),
-                            false);
-            case ALLOWED_FAILURE ->
-                    of(PAIR + CLIENT + "strict = all, faults = [{ at = 500ms, crash = 7000 }]");
-            case WEAK_LIMIT ->
-                    new DoubtExample(
-                            PAIR + CLIENT + "limits = [\"p25 outage < 1s\"]",
-                            4,
-                            Optional.empty(),
-                            false);
+                    of(SHARD + "faults = [{ at = 1s, crash = 7001 }, { at = 1900ms, rolling-restart = all }]");
             case INCOMPLETE_COPY, COPIED_INPUT -> of(COPY);
             case AMBIGUOUS_PORT -> of(COPY + "faults = [{ at = 1s, pause = 7001, for = 10ms }]");
-            case EARLY_END ->
-                    of(
-                            PAIR
-                                    + CLIENT
-                                    + "ends-when-healthy = 1s, faults = [{ at = 1s, restart = 7001 }], limits = [\"worst availability > 50%\"]");
-            case LATER_FAILOVER ->
-                    of(
-                            "world.node-timeout = 500ms, lasts = 12s, limits = [\"worst failover < 3s\"], steps = [{ crash = 7000 }, { expect = elected }, { pause = 7004, for = 3s }, { crash = 7001 }, { expect = elected, within = 8s }]");
             case HIDDEN_LOSS -> onRealServer(PAIR + EVICTION);
             case UNCHECKED_INVARIANT -> of(PAIR + EVICTION);
             case WEAK_STEP ->
@@ -113,7 +88,7 @@ record DoubtExample(String text, int seeds, Optional<String> server, boolean isS
                     of(
                             PAIR
                                     + "world.capacity { commands = 10000, scale = 10 }, workloads = [{ kind = sets, reads = 0, rate = 1000, arrivals = independent }]");
-            case UNLIMITED_NODE, UNUSED_DURATION ->
+            case UNUSED_DURATION ->
                     of(
                             PAIR
                                     + "world.capacity.durations.dbsize = 1s, workloads = [{ kind = sets, rate = 20, arrivals = independent }]");
@@ -123,13 +98,6 @@ record DoubtExample(String text, int seeds, Optional<String> server, boolean isS
                                     + "world.capacity.durations.dbsize = 500ms, faults = [{ at = 1s, send = 7000, command = DBSIZE }]");
             case MISSED_PEAK, MEMORY_MODEL -> of(PAIR + "world { data = 100mb, memory = 1gb }");
             case IGNORED_DIRECTIVE -> of(PAIR + "world.redis-conf.tcp-keepalive = 5");
-            case MODEL_DIFFERENCE ->
-                    of(
-                            PAIR
-                                    + CLIENT
-                                    + "world { data = 100mb, redis-conf.maxmemory-policy = volatile-lru }, faults = [{ at = 1s, send = 7000, command = CONFIG SET maxmemory 50mb }]");
-            case MISSING_INCLUDE -> of(PAIR + "include file(\"absent.conf\")");
-            case EARLIER_RELEASE -> of(PAIR + "world.notes = [\"The copy ignores open slots.\"]");
             case REAL_SERVERS -> onRealServer(PAIR);
             case ADDITION -> of(PAIR + "world.redis-conf.user = [\"app on nopass\"]");
             case IDEAL_CLIENT -> of(PAIR + CLIENT);
@@ -137,7 +105,7 @@ record DoubtExample(String text, int seeds, Optional<String> server, boolean isS
                     of(PAIR + "workloads = [{ kind = sets, clients = 1, rate = 20, retry {} }]");
             case UNLIKE_COPY -> of(PAIR + "world.origins.replaced.appendonly = yes");
             case SIMPLIFICATION -> of(PAIR);
-            case FEW_SEEDS, MISSED_GOAL, WORSE_LIBRARY, DEVELOPMENT_BUILD ->
+            case FEW_SEEDS, WORSE_LIBRARY ->
                     throw new IllegalArgumentException(
                             kind + " belongs to one command, and has a test of its own");
         };

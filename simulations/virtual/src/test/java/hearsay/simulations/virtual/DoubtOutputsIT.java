@@ -1,5 +1,6 @@
 package hearsay.simulations.virtual;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -31,7 +32,7 @@ class DoubtOutputsIT {
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"FEW_SEEDS", "MISSED_GOAL", "WORSE_LIBRARY", "DEVELOPMENT_BUILD"})
+            names = {"FEW_SEEDS", "WORSE_LIBRARY"})
     void every_output_has_the_doubt(Kind kind) throws IOException {
         DoubtExample example = DoubtExample.of(kind);
         Path file = example.writeTo(directory);
@@ -62,7 +63,7 @@ class DoubtOutputsIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"MISSING_FAULT", "NO_EFFECT"})
+    @EnumSource(names = {"MISSING_FAULT", "IGNORED_DIRECTIVE"})
     void every_way_to_run_shows_the_doubt_unasked(Kind kind) throws IOException {
         List<Object> file = List.of(DoubtExample.of(kind).writeTo(directory));
         CommandOutput single = run(new SimCommand(), file, "--out=" + out());
@@ -83,23 +84,24 @@ class DoubtOutputsIT {
 
     @Test
     void sweep_names_the_settings_that_have_a_doubt() throws IOException {
-        List<Object> file = List.of(DoubtExample.of(Kind.NO_EFFECT).writeTo(directory));
+        var example = new DoubtExample("world.standalone = yes, workloads = [{ kind = sets, rate = 20 }], faults = [{ at = 1s, full-disk = 7000, for = 500ms }]", 1, Optional.empty(), false);
+        List<Object> file = List.of(example.writeTo(directory));
 
         CommandOutput output =
                 run(new SimCommand(), file, "--seeds=1", "--sweep=appendonly=yes,no");
 
-        assertThat(find(Kind.NO_EFFECT, output).text()).endsWith("This applies to appendonly=no.");
+        assertThat(find(Kind.MISSING_FAULT, output).text()).endsWith("This applies to appendonly=no.");
     }
 
     @Test
     void requested_strict_mode_reaches_a_single_run_and_its_replay() throws IOException {
-        Path file = DoubtExample.of(Kind.EARLY_END).writeTo(directory);
+        Path file = DoubtExample.of(Kind.IGNORED_DIRECTIVE).writeTo(directory);
         assertThat(CommandOutput.of(new SimCommand(), file, "--out", out()).exitCode()).isZero();
 
         System.setProperty("hearsay.strict", "true");
         try {
-            assertThat(CommandOutput.of(new SimCommand(), file).exitCode()).isEqualTo(2);
-            assertThat(CommandOutput.of(new ReplayCommand(), out()).exitCode()).isEqualTo(2);
+            assertThat(CommandOutput.of(new SimCommand(), file).exitCode()).isEqualTo(4);
+            assertThat(CommandOutput.of(new ReplayCommand(), out()).exitCode()).isEqualTo(4);
         } finally {
             System.clearProperty("hearsay.strict");
         }
@@ -116,14 +118,11 @@ class DoubtOutputsIT {
     }
 
     @Test
-    void protocol_test_warns_of_a_development_build() throws IOException {
+    void protocol_test_names_a_development_build() throws IOException {
         DoubtExample example = DoubtExample.of(Kind.REAL_SERVERS);
+        var options = List.<Object>of(example.writeTo(directory), "--server=" + example.server().orElseThrow() + "@255.255.255");
 
-        assertInProtocolTest(
-                Kind.DEVELOPMENT_BUILD,
-                List.of(
-                        example.writeTo(directory),
-                        "--server=" + example.server().orElseThrow() + "@255.255.255"));
+        assertThat(run(new ProtocolCommand(), options, "--all").text()).contains("is a development build");
     }
 
     private void assertInProtocolTest(Kind kind, List<Object> options) throws IOException {
@@ -140,8 +139,7 @@ class DoubtOutputsIT {
         JsonNode page = CommandOutput.readPage(page());
         for (String shown : List.of(output.text(), page.path("overall").toString())) {
             // The verdict and the table of limits state what is undecided, in their own words.
-            if (doubt.level() == Level.UNDECIDED)
-                assertThat(shown).containsPattern("(?i)undecided|cannot tell");
+            if (doubt.kind() == Kind.UNDECIDED_LIMIT || doubt.kind() == Kind.UNDECIDED_CHECK) assertThat(shown).containsIgnoringCase("undecided");
             else assertThat(shown).containsIgnoringCase(doubt.text().replaceFirst("\\.$", ""));
         }
         assertThat(doubtsOf(output.json())).contains(doubt).isEqualTo(doubtsOf(page));

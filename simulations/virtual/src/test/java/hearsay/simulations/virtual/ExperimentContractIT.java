@@ -44,7 +44,7 @@ class ExperimentContractIT {
 
     private static final String RARE_FAULT =
             """
-            faults = [{ between = [0s, 6s], pause = 7003, for = 10ms }]
+            faults = [{ between = [0s, 6s], pause = 7003, for = 10ms%s }]
             steps = [{ never = elected, for = 3s }]
             """;
 
@@ -69,11 +69,8 @@ class ExperimentContractIT {
                 Outcome.VIOLATED,
                 "step|never = elected",
                 "steps = [{ crash = 7000 }, { never = elected, for = 9s }]"),
-        PARTLY_INCONCLUSIVE(
-                Outcome.INCONCLUSIVE,
-                "inconclusive|cannot tell|pause",
-                RARE_FAULT + "conclusive = all"),
-        PARTLY_INCONCLUSIVE_ACCEPTED(Outcome.PASSED, "[1-3] of 4", RARE_FAULT + "conclusive = any");
+        PARTLY_MISSED(Outcome.UNDECIDED, "pause", RARE_FAULT.formatted("")),
+        PARTLY_MISSED_BUT_OPTIONAL(Outcome.PASSED, "(?i)passed|holds", RARE_FAULT.formatted(", optional = yes"));
 
         final Outcome outcome;
         final String words;
@@ -155,7 +152,7 @@ class ExperimentContractIT {
         assertAll(
                 input,
                 CommandOutput.of(
-                        new SimCommand(), write(input), "--out", out(), "--report", page()));
+                        new SimCommand(), write(input), "--seed=1", "--out", out(), "--report", page()));
         assertAll(input, CommandOutput.of(new ReplayCommand(), out(), "--report", page()));
     }
 
@@ -205,7 +202,7 @@ class ExperimentContractIT {
         assertThat(Files.readString(xml).contains("<failure"))
                 .isEqualTo(input.outcome == Outcome.VIOLATED);
         assertThat(Files.readString(xml).contains("<error"))
-                .isEqualTo(input.outcome == Outcome.INCONCLUSIVE);
+                .isEqualTo(input.outcome == Outcome.UNDECIDED);
     }
 
     /// A claim may be about a violated invariant, so that alone does not change its exit code.
@@ -216,7 +213,7 @@ class ExperimentContractIT {
 
         assertThat(output.exitCode())
                 .as(output.text())
-                .isEqualTo(input.outcome == Outcome.PASSED || input == Case.VIOLATING ? 0 : 1);
+                .isEqualTo(input == Case.VIOLATING ? 0 : input.outcome.exitCode());
         assertOutcome(input, output.json().at("/claims/0"));
         if (input.outcome != Outcome.PASSED) assertThat(output.text()).containsPattern(input.words);
     }
@@ -273,8 +270,7 @@ class ExperimentContractIT {
                                         "museum/offset-zero",
                                         "--seeds=1",
                                         "--confidence=95%")
-                                .exitCode())
-                .isEqualTo(2);
+                                .exitCode()).isEqualTo(4);
         assertThatThrownBy(Experiment.of("museum/offset-zero")::run)
                 .hasMessageContaining("An exhibit compares");
     }

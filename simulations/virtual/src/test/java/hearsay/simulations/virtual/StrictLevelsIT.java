@@ -54,12 +54,12 @@ class StrictLevelsIT {
         Path file =
                 Files.writeString(
                         directory.resolve("a.conf"),
-                        "about = test, lasts = 1s, world.standalone = yes, workloads = [{ kind = sets }]");
+                        "about = test, lasts = 1s, world { standalone = yes, redis-conf.tcp-keepalive = 5 }, workloads = [{ kind = sets }]");
         var experiment = Experiment.of(file).seeds(1).sweep("maxclients", "500", "600");
 
-        experiment.strict().run().assertPassed();
-        assertThatThrownBy(experiment.strict("all").run()::assertPassed)
-                .hasMessageContaining("Warning (identical-runs)");
-        experiment.acceptDoubt("identical-runs").run().assertPassed();
+        experiment.run().assertPassed();
+        assertThatThrownBy(experiment.strict().run()::assertPassed)
+                .hasMessageContaining("Warning (ignored-directive)");
+        experiment.acceptDoubt("ignored-directive").run().assertPassed();
     }
 }

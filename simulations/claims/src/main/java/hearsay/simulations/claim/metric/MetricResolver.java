@@ -1,5 +1,6 @@
 package hearsay.simulations.claim.metric;
 
+import hearsay.simulations.scenario.OldWords;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.StandardMetrics;
 import hearsay.simulations.check.Unit;
@@ -45,7 +46,7 @@ public final class MetricResolver {
     public Optional<MetricQuery> resolve(String text) {
         for (Aggregate aggregate : Aggregate.candidatesFor(text)) {
 
-            String name = text.substring(aggregate.prefix().length());
+            String name = OldWords.renameMetric(text.substring(aggregate.prefix().length()));
             if (idsByName.containsKey(name))
                 return Optional.of(
                         new MetricQuery(aggregate, idsByName.get(name), tallyNames.contains(name)));

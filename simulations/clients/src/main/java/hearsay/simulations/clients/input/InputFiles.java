@@ -22,11 +22,10 @@ public final class InputFiles {
     public static <T> T read(String text, String source, Function<ScenarioSection, T> reader) {
         var errors = new ScenarioErrors();
         try {
-            var hocon = new HoconReader();
-            var parsed = hocon.parse(text, source);
+            var parsed = new HoconReader().parse(text, source);
             HoconLimits.requireSmallExpansion(parsed, parsed, source);
             var config = parsed.resolve(ConfigResolveOptions.noSystem());
-            hocon.warnings().forEach(System.err::println);
+            
             T result = readAll(new ScenarioSection(config.root(), errors), reader);
             errors.throwIfAny();
             return result;

@@ -1,0 +1,19 @@
+package hearsay.simulations.answer;
+
+import hearsay.simulations.limit.Criteria;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.Study;
+import java.util.List;
+
+/// Finds the goals of a study that its runs miss, once the user's limits have replaced them.
+public final class MissedGoals {
+    private MissedGoals() {}
+
+    public static List<Harm> of(Scenario scenario, List<RunRow> rows) {
+        return Study.of(scenario).stream()
+                .flatMap(study -> study.unlimitedGoals(scenario).stream())
+                .filter(goal -> LimitCheck.of(goal, Criteria.NONE, rows, rows.size()).outcome() == Outcome.VIOLATED)
+                .map(goal -> new Harm(Harm.Kind.OTHER, "the study's goal '%s' is missed".formatted(goal.text()), 0))
+                .toList();
+    }
+}
