@@ -29,9 +29,9 @@ public enum Breakdown {
     /// Returns the text by which results name the limit that forbids it.
     public String label() {
         return switch (this) {
-            case LOST_DATA_SET, EMPTIED_SHARD -> "no emptied shard";
-            case NO_RECOVERY -> "recovery";
-            case SYNC_LOOP -> "no sync loop";
+            case LOST_DATA_SET, EMPTIED_SHARD -> "the shards' data";
+            case NO_RECOVERY -> "the service's recovery";
+            case SYNC_LOOP -> "the replicas' sync";
         };
     }
 
@@ -53,7 +53,8 @@ public enum Breakdown {
         List<RunRow> broken =
                 rows.stream()
                         .filter(row -> !row.hasGap() && row.breakdowns().contains(this))
-                        .filter(row -> this != NO_RECOVERY || !ImpliedLimit.CAPACITY.isExceededBy(row))
+                        .filter(row -> !hasUncertainKill(row))
+.filter(row -> this != NO_RECOVERY || !ImpliedLimit.CAPACITY.isExceededBy(row))
                         .filter(row -> written.stream().noneMatch(limit -> isDecidedBy(limit, row)))
                         .toList();
         if (broken.isEmpty()) return Optional.empty();
@@ -63,6 +64,12 @@ public enum Breakdown {
                         : " in %s of %s runs; see seed %s".formatted(broken.size(), rows.size(), broken.getFirst().seed());
         String detail = "%s%s; to allow that, set a limit on '%s'".formatted(clause, where, metric.name());
         return Optional.of(new LimitResult(label(), "maximum", Outcome.VIOLATED, detail, Optional.empty(), OptionalInt.empty(), false));
+    }
+
+    /// A kill within the margin of the memory model may not happen, and nor may what follows it.
+    private static boolean hasUncertainKill(RunRow row) {
+        Reading kills = row.reading(MetricId.OOM_KILLS);
+        return kills.seen() > 0 && kills.low() == 0;
     }
 
     /// Returns whether the breakdown shows in the metric of a limit, so that the user has said how

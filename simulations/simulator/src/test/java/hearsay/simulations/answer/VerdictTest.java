@@ -46,7 +46,7 @@ class VerdictTest {
                     faults = [{ at = 1s, send = all, command = "CONFIG SET min-replica-to-write 1" }] | Unknown option
                     faults = [{ at = 1s, reshard = 7000, slots = 0 }] | already had those slots
                     faults = [{ at = 0s, pause = 7004, for = 1ms }, { between = [0s, 3s], mean = 200ms, failover = 7000 }] | no node accepted
-                    workloads = [{ kind = lists, until = 1s }], faults = [{ at = 2s, crash = 7003 }] | end before the first fault
+                    workloads = [{ kind = lists, until = 1s }], faults = [{ at = 2s, crash = 7003 }] | had stopped before the fault
                     """)
     void run_that_misses_its_point_is_undecided(String text, String reason) {
         RunResult run = run((text.startsWith("workloads") ? "" : LISTS) + "lasts = 3s\n" + text);
@@ -78,14 +78,17 @@ class VerdictTest {
     }
 
     @Test
-    void expected_refusal_passes_and_is_named_first() {
-        RunResult run =
-                run(LISTS + "lasts = 2s, faults = [{ at = 1s, send = 7003, command = FLUSHALL }]");
+    void fault_after_the_last_request_is_right_for_a_limit_on_the_data() {
+        RunResult run = run("lasts = 3s, workloads = [{ kind = lists, until = 1s }], faults = [{ at = 2s, crash = 7003 }], limits = [\"lost writes = 0\"]");
 
         assertThat(Verdict.of(run).exitCode()).isZero();
-        assertThat(Answer.of(run).headline().reason()).contains("had no effect");
-        assertThat(Answer.of(run).warnings().getFirst())
-                .contains("FLUSHALL", "had no effect", "READONLY");
+    }
+
+    @Test
+    void refused_command_is_the_reason_for_an_undecided_verdict() {
+        RunResult run = run(LISTS + "lasts = 2s, faults = [{ at = 1s, send = 7003, command = FLUSHALL }]");
+
+        assertThat(Answer.of(run).headline().text()).startsWith("UNDECIDED").contains("FLUSHALL", "had no effect", "READONLY", "optional = yes");
     }
 
     @Test

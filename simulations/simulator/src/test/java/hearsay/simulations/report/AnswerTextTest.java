@@ -26,7 +26,7 @@ class AnswerTextTest {
             workloads = [{ kind = sets, rate = ${load} }]
             faults = [{ at = 1s, crash = 7000, for = 1s }]
             """;
-    private static final String LOOSE_LIMIT = "limits = [\"worst outage < 10s\"]";
+    private static final String LOOSE_LIMIT = "limits = [\"worst outage < 10s\", \"lost writes < 1000\"]";
 
     @Test
     void lost_writes_are_in_the_first_line_with_or_without_a_limit() {
@@ -62,7 +62,7 @@ class AnswerTextTest {
     @Test
     void one_run_says_nothing_about_other_seeds() {
         assertThat(run(LOOSE_LIMIT).toString())
-                .contains("worst outage < 10s  met  maximum: 1.0 s\n");
+                .containsPattern("worst outage < 10s +met +maximum: 1.0 s\n");
     }
 
     @Test

@@ -23,7 +23,7 @@ class BreakdownTest {
         RunResult run = ScenarioFixture.run(LOAD + "faults = [{ at = 1s, crash = 7000, for = 500ms }]");
 
         assertThat(exceeded(run)).isEmpty();
-        assertThat(exceeded(run, "outage < 30s")).containsExactly("no emptied shard");
+        assertThat(exceeded(run, "outage < 30s")).containsExactly("the shards' data");
         assertThat(exceeded(run, "outage < 30s", "lost writes < 1000")).isEmpty();
         assertThat(exceeded(run, "lost writes = 0")).containsExactly("lost writes = 0");
     }
@@ -32,7 +32,7 @@ class BreakdownTest {
     void service_that_never_recovers_fails_any_limit_that_does_not_allow_it() {
         RunResult run = ScenarioFixture.run(LOAD + "faults = [{ at = 1s, pause = 7000 }]");
 
-        assertThat(exceeded(run, "lost writes = 0")).containsExactly("recovery");
+        assertThat(exceeded(run, "lost writes = 0")).containsExactly("the service's recovery");
         assertThat(exceeded(run, "lost writes = 0", "shards that stay down <= 1")).isEmpty();
         assertThat(exceeded(run, "shards that stay down = 0")).containsExactly("shards that stay down = 0");
     }

@@ -144,7 +144,7 @@ class ClientFaultScenarioTest {
                 """;
 
         assertThat(answer(run(scenario("", faults, ""))))
-                .contains("'drop-reply key=conter', but it never matched a command.");
+                .contains("UNDECIDED", "conter", "no command matched it");
     }
 
     @Test

@@ -61,16 +61,13 @@ class IncludeTest {
                 .hasMessageContaining("test.conf: 2: cannot include 'gone");
     }
 
-    @Test
-    void error_names_the_missing_file_that_may_have_caused_it() {
-        assertThatThrownBy(() -> read("include \"gone.conf\"\nlasts = ${time}"))
-                .hasMessageContainingAll("'time' is not declared", "gone.conf, which is missing");
-    }
+    
 
     @Test
     void files_that_each_include_the_next_one_twice_are_refused() throws IOException {
         for (int i = 0; i < 15; i++)
             write(i + ".conf", "include \"%s.conf\"\n".formatted(i + 1).repeat(2));
+ write("15.conf", "");
 
         assertThatThrownBy(() -> read("include \"0.conf\""))
                 .hasMessageContaining("more than 1000 includes");
@@ -78,12 +75,8 @@ class IncludeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\"gone.conf\"", "classpath(\"gone.conf\")", "file(\"gone.conf\")"})
-    void missing_optional_file_is_named_in_the_answer(String target) throws IOException {
-        Scenario scenario = read("lasts = 1s, settles = 1s\ninclude " + target);
-
-        assertThat(ScenarioRun.of(scenario, 1).doubts())
-                .map(Doubt::text)
-                .anyMatch(text -> text.contains("gone.conf, which is missing"));
+    void missing_file_is_an_error(String target) {
+        assertThatThrownBy(() -> read("include " + target)).hasMessageContaining("2: cannot include 'gone.conf'");
     }
 
     @Test

@@ -69,7 +69,7 @@ class InvalidScenarioExceptionTest {
                                         + " crash, cut-reply, deaf, delay, delay-command, delay-reply, delete-pod, drain, drop, drop-reply,"
                                         + " duplication, error-reply, every, failed-lookup, failed-sync, failover,"
                                         + " for, from, full-disk, halves, heal, hold, isolate,"
-                                        + " lose-file, loss, mean, move-slots, mute, nth, on, pause, pause-worker, power-cut,"
+                                        + " lose-file, loss, mean, move-slots, mute, nth, on, optional, pause, pause-worker, power-cut,"
                                         + " random, refuse-connections, release, reordering, reset-connection, reset-links, reshard, restart,"
                                         + " ring, rolling-restart, rolling-update, send, silence, slow-disk, slow-lookup, slow-reply, stop, times, unreadable-file, until, weight"));
     }

@@ -1,5 +1,6 @@
 package hearsay.simulations.scenario;
 
+import hearsay.simulations.answer.LimitResult;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
@@ -290,9 +291,8 @@ class MemoryLimitTest {
                         "world.redis-conf.repl-diskless-sync = no",
                         "world.redis-conf.client-output-buffer-limit = \"replica 4mb 0 0\"");
 
-        assertThat(Verdict.of(result).outcome()).isEqualTo(Outcome.UNDECIDED);
-        assertThat(ScenarioFixture.answer(result))
-                .contains("no full sync finished", "above 18 MB", "hard and soft");
+        assertThat(Verdict.of(result).limits()).extracting(LimitResult::outcome).containsExactly(Outcome.UNDECIDED, Outcome.VIOLATED);
+ assertThat(ScenarioFixture.answer(result)).contains("no full sync finished", "above 18 MB", "hard and soft");
     }
 
     @Test
@@ -333,7 +333,7 @@ class MemoryLimitTest {
         "2gb,    worst peak memory share < 70%,  UNDECIDED",
         "1350mb, worst oom kills = 0,            UNDECIDED",
         "1200mb, worst oom kills = 0,            VIOLATED",
-        "1200mb, worst oom kills <= 3,           PASSED"
+        "1200mb, 'oom kills <= 3\", \"shards that lost their declared data <= 1', PASSED"
     })
     void limits_use_the_metrics(String memory, String limit, Outcome outcome) {
         var result = run("world.memory = " + memory, "limits = [\"" + limit + "\"]");

@@ -34,7 +34,7 @@ class RunCoverageCheckTest {
 
         assertThat(ScenarioRun.of(scenario, 1).coverageGaps())
                 .containsExactly(
-                        "The fault 'on = votes, crash = the winner' hit no node.",
+                        "The fault 'on = votes, crash = the winner' hit no node. If that is expected, add optional = yes.",
                         "No client of the workload sets was ever served.");
     }
 

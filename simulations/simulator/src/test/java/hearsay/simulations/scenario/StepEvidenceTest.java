@@ -56,17 +56,17 @@ class StepEvidenceTest {
             delimiter = '|',
             textBlock =
                     """
-                    2 | { crash = 7000 }, { never = failed, node = 7000, for = 1s }
-                    2 | { pause = 7001, for = 900ms }, { never = view, node = 7001, with { state = fail }, for = 500ms }
-                    2 | { send = 7000, client = a, command = "BLPOP b 1", pending = yes }, { isolate = 7000, clients = with-others }, { never = reply, client = a, for = 2s }
-                    2 | { send = 7000, client = a, command = PING }, { pause = 7000, for = 1400ms }, { never = reply, client = a, for = 1401ms }
-                    2 | { stop = 7003 }, { never = failed, node = 7003, for = 3s }
-                    2 | { pause = 7000, for = 1s }, { never = failed, node = 7000, for = 1s }
+                    4 | { crash = 7000 }, { never = failed, node = 7000, for = 1s }
+                    4 | { pause = 7001, for = 900ms }, { never = view, node = 7001, with { state = fail }, for = 500ms }
+                    4 | { send = 7000, client = a, command = "BLPOP b 1", pending = yes }, { isolate = 7000, clients = with-others }, { never = reply, client = a, for = 2s }
+                    4 | { send = 7000, client = a, command = PING }, { pause = 7000, for = 1400ms }, { never = reply, client = a, for = 1401ms }
+                    4 | { stop = 7003 }, { never = failed, node = 7003, for = 3s }
+                    4 | { pause = 7000, for = 1s }, { never = failed, node = 7000, for = 1s }
                     0 | { pause = 7000, for = 1s }, { never = failed, node = 7000, for = 1500ms }
-                    2 | { crash = 7003 }, { never = auth-ack, to = 7003, for = 1s }
-                    2 | { never = ping, from = 7000, to = master of slot 0, for = 1s }
+                    4 | { crash = 7003 }, { never = auth-ack, to = 7003, for = 1s }
+                    4 | { never = ping, from = 7000, to = master of slot 0, for = 1s }
                     0 | { crash = 7000 }, { never = elected, node = all, for = 1s }
-                    2 | { expect = ping, save { old = epoch } }, { never = ping, with { epoch = "> old, < 2" }, for = 1s }
+                    4 | { expect = ping, save { old = epoch } }, { never = ping, with { epoch = "> old, < 2" }, for = 1s }
                     """)
     void never_needs_a_chance_to_match(int exitCode, String steps) {
         assertExitCode(exitCode, "cluster", steps);
@@ -97,12 +97,12 @@ class StepEvidenceTest {
                     0 | { send = 7000, client = a, command = "BLPOP b 0", pending = yes }, { never = reply, client = a, for = 3s }, { send = 7000, command = "RPUSH b x" }, { expect = reply, client = a, reply = "b x" }
                     1 | { send = 7000, client = a, command = "BLPOP b 0", pending = yes }, { expect = reply, client = a, reply = "*", within = 1s }
                     1 | { send = 7000, client = a, command = PING, pending = yes }, { never = reply, client = a, for = 1s }
-                    2 | { send = 7000, client = a, command = PING, pending = yes }, { send = 7000, client = a, command = PING }
+                    4 | { send = 7000, client = a, command = PING, pending = yes }, { send = 7000, client = a, command = PING }
                     0 | { send = 7000, client = a, command = "SUBSCRIBE c" }, { send = 7001, command = "PUBLISH c x" }, { expect = reply, client = a, reply = "message c x" }
                     0 | { send = 7000, client = a, command = PING }, { restart = 7000 }, { send = 7000, client = a, command = PING, reply = "(closed)" }
                     1 | { crash = 7000 }, { send = 7000, client = a, command = PING, reply = "(closed)" }
-                    2 | { send = 7000, client = a, command = PING }, { pause = 7000 }, { never = reply, client = a, for = 1s }
-                    2 | { send = all masters, client = a, command = PING }
+                    4 | { send = 7000, client = a, command = PING }, { pause = 7000 }, { never = reply, client = a, for = 1s }
+                    4 | { send = all masters, client = a, command = PING }
                     """)
     void named_client_keeps_its_connection_and_its_replies(int exitCode, String steps) {
         assertExitCode(exitCode, "cluster", steps);
@@ -114,8 +114,8 @@ class StepEvidenceTest {
             textBlock =
                     """
                     0 | { requires = "redis >= 7.0", because = text }, { expect = ping }
-                    2 | { requires = valkey, because = text }, { expect = ping }
-                    2 | { requires = real-server, because = text }, { expect = ping }
+                    4 | { requires = valkey, because = text }, { expect = ping }
+                    4 | { requires = real-server, because = text }, { expect = ping }
                     """)
     void unmet_requirement_is_no_pass(int exitCode, String steps) {
         assertExitCode(exitCode, "cluster", steps);
@@ -212,7 +212,7 @@ class StepEvidenceTest {
     @Test
     void failure_after_a_client_fault_without_effect_is_undecided() {
         String send = "{ send = 7000, client = a, command = PING, reply = \"(no reply)\" }";
-        assertExitCode(2, "sentinel", "{ silence = 7000 }, " + send);
+        assertExitCode(4, "sentinel", "{ silence = 7000 }, " + send);
         assertExitCode(1, "sentinel", "{ silence = 7000, optional = yes }, " + send);
     }
 
