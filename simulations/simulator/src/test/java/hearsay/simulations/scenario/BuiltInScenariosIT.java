@@ -13,19 +13,21 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ComputeOnly
 class BuiltInScenariosIT {
 
-    /// The scenarios that violate an invariant on purpose.
+    /// The scenarios that violate an invariant or a limit on purpose.
     private static final Set<String> VIOLATING_SCENARIOS =
             Set.of(
                     "atomic-migration-race",
-                    "fork-failover",
+                    "choose-down-after",
+ "choose-min-replicas",
+ "fork-failover",
                     "full-sync-loop",
                     "k8s-address-reuse",
                     "k8s-empty-volume",
                     "k8s-new-addresses",
                     "museum/disputed-slot",
                     "naive-stock",
-                    // This one meets Redis' own bug in findings/overtaken-failover.
-                    "sentinel-random");
+                    // This one meets redis#10977, in which a replica follows a replica for good.
+                    "slot-epoch-collision");
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("hearsay.simulations.scenario.BuiltInRun#names")
