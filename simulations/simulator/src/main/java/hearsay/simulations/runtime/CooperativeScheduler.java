@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// A task yields when it waits ([#await], [#sleep]) and is resumed by an event in the event queue,
 /// so the seed determines the order of everything, as if there were a single thread.
 ///
-/// A task that blocks on anything else (`Thread.sleep`, a lock that another worker holds) would
-/// stall the simulation. It fails with a [SimulationBlockedException] that names the offending
-/// line.
+/// A task that calls `Thread.sleep`, or needs a lock that another task holds, would stall the
+/// simulation. It fails with a [SimulationBlockedException] that names the offending line. A wait
+/// for a lock that is held outside the simulation takes no virtual time.
 public final class CooperativeScheduler implements AutoCloseable {
 
     /// Decides when a runnable thread is resumed.
@@ -116,12 +116,21 @@ public final class CooperativeScheduler implements AutoCloseable {
         boolean yielded = worker.thread.run();
         current = null;
         if (!yielded || worker.thread.isFinished()) activeWorkers.remove(worker);
-        if (!yielded) throw interruptBlocked(worker.thread.thread());
+        if (!yielded) {
+            // It is unwound last, when the others have released their locks. Otherwise it would
+            // keep its own locks, and its place in a lock's queue, from other simulations.
+            activeWorkers.add(worker);
+            throw interruptBlocked(worker.thread.thread());
+        }
         var error = worker.thread.error();
         if (error instanceof SocketGuard.RealSocketError)
             throw new SimulationBlockedException(error);
         if (error != null && !(error instanceof SimulationEndedError))
             throw new IllegalStateException(worker.thread.thread().getName() + " failed", error);
+    }
+
+    private List<Thread> threads() {
+        return activeWorkers.stream().map(worker -> worker.thread.thread()).toList();
     }
 
     private static SimulationBlockedException interruptBlocked(Thread thread) {
@@ -138,7 +147,7 @@ public final class CooperativeScheduler implements AutoCloseable {
 
         WorkerThread(String name, Gate gate, Runnable task) {
             this.gate = gate;
-            thread = TurnThread.of(name, task);
+            thread = TurnThread.of(name, task, CooperativeScheduler.this::threads);
             if (thread instanceof VirtualTurnThread virtualThread)
                 StuckWorkerDetector.register(virtualThread);
         }

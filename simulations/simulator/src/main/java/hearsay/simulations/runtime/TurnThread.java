@@ -1,5 +1,7 @@
 package hearsay.simulations.runtime;
 
+import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A thread that runs only while the simulation waits for it.
@@ -9,15 +11,17 @@ abstract class TurnThread {
     private @Nullable Throwable error;
 
     /// Creates a lightweight thread if this JVM supports it, or else a platform thread.
-    static TurnThread of(String name, Runnable work) {
+    ///
+    /// @param peers returns the threads of the same simulation
+    static TurnThread of(String name, Runnable work, Supplier<List<Thread>> peers) {
         return VirtualTurnThread.IS_SUPPORTED
-                ? new VirtualTurnThread(name, work)
+                ? new VirtualTurnThread(name, work, peers)
                 : new PlatformTurnThread(name, work);
     }
 
     /// Runs the thread until it pauses or finishes. Called by the simulation.
     ///
-    /// @return false if the thread is blocked on anything else
+    /// @return false if the thread sleeps, or is blocked for good on anything else
     abstract boolean run();
 
     /// Yields to the simulation until it calls [#run] again. Called by the thread.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import hearsay.tiers.Eventually;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +20,8 @@ class StuckWorkerDetectorIT {
                         "worker 1",
                         () -> {
                             while (!isReleased.get()) Thread.onSpinWait();
-                        });
+                        },
+                        List::of);
         StuckWorkerDetector.register(worker);
         Thread simulation = Thread.ofPlatform().start(worker::run);
         try {
