@@ -84,6 +84,25 @@ class ProtocolCommandIT {
     }
 
     @Test
+    void mark_does_not_excuse_an_invariant() throws IOException {
+        Path test =
+                Files.writeString(
+                        directory.resolve("a.conf"),
+                        """
+                        about = test, world { standalone = yes, replicas = 0 }
+                        workloads = [{ kind = lists, rate = 20, clients = 1, keys = 1, reads = 0, connection.resend = yes }]
+                        invariants { runs-once { command = RPUSH } }
+                        steps = [
+                          { drop-reply = all, command = RPUSH, times = 1 }, { wait = 2s }
+                          { send = 7000, command = PING, reply = PANG, fails-on = redis, bug = text }
+                        ]
+                        """);
+
+        assertThat(check(test)).isEqualTo(1);
+        assertThat(output.toString()).contains("The invariant runs-once is violated");
+    }
+
+    @Test
     void directory_without_expectations_is_refused() throws IOException {
         assertThat(check(directory)).isEqualTo(64);
         Files.writeString(directory.resolve("a.conf"), HEAD + "steps = [{ crash = 7000 }]");

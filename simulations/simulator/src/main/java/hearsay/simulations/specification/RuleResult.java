@@ -65,7 +65,7 @@ public record RuleResult(Status status, long seed, String detail, Optional<Strin
         this(status, seed, detail, Optional.empty());
     }
 
-    /// Describes one run. A mark excuses only a failure of the step that has it.
+    /// Describes one run. A mark excuses only the failure of its step, and no invariant.
     static RuleResult of(RunResult run, Verdict verdict, Release release) {
         Function<Step, Optional<KnownFailure>> markOf =
                 step ->
@@ -78,11 +78,11 @@ public record RuleResult(Status status, long seed, String detail, Optional<Strin
                         .filter(failure -> failure.status() == StepReport.Status.FAILED)
                         .map(StepReport.Result::step)
                         .flatMap(markOf);
-        if (known.isPresent() && (known.get().isBug() || verdict.failures().size() == 1))
+        if (known.isPresent() && verdict.failures().size() == 1)
             return new RuleResult(
                     known.get().isBug() ? Status.KNOWN_BUG : Status.KNOWN_DIFFERENCE,
                     run.seed(),
-                    known.get().explanation() + describeInvariants(verdict));
+                    known.get().explanation());
         if (verdict.outcome() != Outcome.PASSED) {
             var failures =
                     verdict.failures().stream()
@@ -120,14 +120,6 @@ public record RuleResult(Status status, long seed, String detail, Optional<Strin
                 .flatMap(ServerOption::find)
                 .map(ServerProgram::release)
                 .or(() -> own.version().flatMap(ServerVersion::fromId).map(ServerVersion::release));
-    }
-
-    /// Returns one line for each invariant that a known bug has excused, such as a crash.
-    private static String describeInvariants(Verdict verdict) {
-        return verdict.failures().stream()
-                .filter(failure -> !failure.invariant().equals(Invariants.STEPS))
-                .map(failure -> "\n" + describe(failure).lines().findFirst().orElse(""))
-                .collect(Collectors.joining());
     }
 
     private static String describe(InvariantResult failure) {
