@@ -4,7 +4,6 @@ import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.memory.DataShape;
 import hearsay.simulations.memory.MemoryPlan;
 import hearsay.simulations.syntax.ScenarioSection;
-import hearsay.simulations.text.ByteSizes;
 import hearsay.simulations.world.DataPlan;
 import hearsay.simulations.world.DataRates;
 import hearsay.simulations.world.WorldPlan;
@@ -15,7 +14,7 @@ import java.util.OptionalLong;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 
-/// Parses the keys `data`, `memory` and `oom-kills` of a world, and refuses contradictory sizes.
+/// Parses the keys `data`, `memory` and `oom-kills` of a world.
 final class DataReader {
 
     /// Matches sizes that redis.conf lacks: `1.5gb`, and Kubernetes' `4Gi`.
@@ -79,30 +78,10 @@ final class DataReader {
         return optional(section, "memory", DataReader::parseLimit);
     }
 
-    /// Rejects a limit under which a node could never have held its data.
     static void check(WorldPlan plan) {
         if (!plan.limitsMemory() && !plan.platform().memory().equals(MemoryPlan.NONE))
             throw new IllegalArgumentException(
                     "oom-kills has no effect, because no node has a limit; expected for instance memory = 4gb");
-        if (plan.platform().data().isEmpty()) return;
-        DataPlan data = plan.platform().data().get();
-        for (int port = plan.firstPort(); port <= plan.lastPort(); port++) {
-            long limit = plan.memoryLimitOf(port).orElse(Long.MAX_VALUE);
-            if (limit >= data.residentSize() || !startsWithSlots(plan, port)) continue;
-            boolean isOwn = plan.overridesOf(port).memory().isPresent();
-            throw new IllegalArgumentException(
-                    "%s is %s, but data.size%s needs %s before anything happens, so the node would be killed. Raise the limit, or lower maxmemory and the size"
-                            .formatted(
-                                    isOwn ? "nodes." + port + ".memory" : "memory",
-                                    ByteSizes.format(limit),
-                                    data.fragmentation() > 1 ? " with data.fragmentation" : "",
-                                    ByteSizes.format(data.residentSize())));
-        }
-    }
-
-    private static boolean startsWithSlots(WorldPlan plan, int port) {
-        var nodes = plan.observedNodes();
-        return nodes.isEmpty() || !nodes.get(plan.shardIndexOf(port)).slots().isEmpty();
     }
 
     private static OptionalLong bytes(ScenarioSection section, String key) {
