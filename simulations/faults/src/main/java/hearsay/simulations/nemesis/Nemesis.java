@@ -253,7 +253,9 @@ public final class Nemesis {
             case Fault.ReleaseMessages(var count) -> network.releaseMessages(target, count, steps);
             case Fault.Release _ -> {
                 int count = heal(each -> isReleasedBy(each, target));
-                yield Effect.done(() -> count, "no traffic of its nodes was being held");
+                yield Effect.done(
+                        () -> count,
+                        "no hold names its nodes (to deliver a part of what a wider hold has caught, give a count)");
             }
             case Fault.Client(var rule) -> testbed.addClientFault(rule, target);
             case Fault.Heal(var what) -> heal(what, target, steps);

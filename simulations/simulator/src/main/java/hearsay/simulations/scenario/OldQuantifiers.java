@@ -2,7 +2,6 @@ package hearsay.simulations.scenario;
 
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.fault.TargetSelector;
@@ -13,7 +12,6 @@ import hearsay.simulations.step.OccurrencePattern;
 import hearsay.simulations.step.Step;
 import hearsay.simulations.world.WorldPlan;
 import java.io.File;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -73,8 +71,7 @@ final class OldQuantifiers {
         steps = scenario.expectations().steps();
     }
 
-    /// Returns the scenario with `any` where its author meant that, and with a note if this was
-    /// inferred.
+    /// Returns the scenario with `any` where its author meant that.
     static Scenario convert(Scenario scenario, String text, String file) {
         return scenario.hasSteps() && ScenarioFormat.isSavedLayout(text)
                 ? new OldQuantifiers(scenario).convert(text, new File(file))
@@ -92,7 +89,7 @@ final class OldQuantifiers {
         boolean isOld =
                 !LATER_WORDS.matcher(text).find()
                         && IntStream.range(0, steps.size()).anyMatch(this::cannotBeMetByEach);
-        return isOld ? withInferred(converted) : scenario;
+        return isOld ? scenario.withSteps(converted) : scenario;
     }
 
     private static Optional<Integer> recordedHashFormat(File file) {
@@ -103,16 +100,6 @@ final class OldQuantifiers {
         } catch (ConfigException _) {
             return Optional.empty();
         }
-    }
-
-    private Scenario withInferred(List<Step> converted) {
-        List<String> notes = new ArrayList<>();
-        for (int i = 0; i < steps.size(); i++)
-            if (!converted.get(i).equals(steps.get(i)))
-                notes.add(
-                        "The step in line %s is met by any one of its nodes, as in release 6e5424234, because the test could not pass otherwise. Write 'any' if you mean that, or add format = %s if each must match."
-                                .formatted(steps.get(i).line(), ScenarioFormat.CURRENT));
-        return scenario.withSteps(converted).withNotes(Kind.WEAK_STEP.ofEach(notes));
     }
 
     private boolean cannotBeMetByEach(int index) {

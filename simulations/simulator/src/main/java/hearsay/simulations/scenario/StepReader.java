@@ -6,6 +6,7 @@ import hearsay.simulations.fault.Fault;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.protocol.FieldType;
 import hearsay.simulations.protocol.ProtocolEvents;
+import hearsay.simulations.step.FieldCondition;
 import hearsay.simulations.step.KnownFailure;
 import hearsay.simulations.step.NodeFilter;
 import hearsay.simulations.step.OccurrencePattern;
@@ -49,18 +50,23 @@ final class StepReader {
     /// The node of each named client.
     private final Map<String, NodeFilter> clients = new TreeMap<>();
 
+    private final boolean isSaved;
     private boolean hasFixture;
 
-    private StepReader(WorldPlan world, EachTarget each) {
+    private StepReader(WorldPlan world, EachTarget each, boolean isSaved) {
         this.world = world;
+        this.isSaved = isSaved;
         faults = new FaultReader(world, Duration.ZERO, List.of(), each);
         patterns = new PatternReader(world, faults, saved);
     }
 
-    static List<Step> read(ScenarioSection root, WorldPlan world, EachTarget each) {
+    /// @param isSaved true if Hearsay has written the scenario, which must then open even if it has
+    ///   a step that checks less than it seems to
+    static List<Step> read(
+            ScenarioSection root, WorldPlan world, EachTarget each, boolean isSaved) {
         List<Step> steps = new ArrayList<>();
         if (!root.has("steps")) return steps;
-        var reader = new StepReader(world, each);
+        var reader = new StepReader(world, each, isSaved);
         List<ScenarioSection> sections = root.sections("steps");
         if (sections.isEmpty())
             root.errors().add(root.originOf("steps"), "steps: expected at least one step");
@@ -141,6 +147,7 @@ final class StepReader {
                 if (pattern.isView() && pattern.conditions().isEmpty())
                     throw new IllegalArgumentException(
                             "a view needs a condition; expected for instance with { role = master }");
+                if (!isSaved && !pattern.isView()) refuseWeakConditions(pattern);
                 yield new Step.Never(
                         pattern, section.required("for", DEFAULT_WITHIN, StepReader::parseTime));
             }
@@ -164,6 +171,19 @@ final class StepReader {
                         isOptional);
             }
         };
+    }
+
+    private static void refuseWeakConditions(OccurrencePattern never) {
+        for (FieldCondition condition : never.conditions()) {
+            if (condition.field().equals("reason"))
+                throw new IllegalArgumentException(
+                        "a never with a reason would pass whenever a server words it differently; leave out the reason, or expect the right one");
+            if (FieldType.of(condition.field()) == FieldType.TEXT
+                    && condition.text().contains(" or "))
+                throw new IllegalArgumentException(
+                        "%s: 'or' would be a part of the text; expected any-order with a never for each alternative, or ?or? to match the word"
+                                .formatted(condition.field()));
+        }
     }
 
     private Step.Send readSend(ScenarioSection section) {
@@ -266,6 +286,10 @@ final class StepReader {
                 || !pattern.others().orElse(NodeFilter.ANY).isCountable())
             throw new IllegalArgumentException(
                     "an expect counts the nodes of one group; expected any-order with a step for each group, zone or machine");
+        for (NodeFilter filter : List.of(pattern.nodes(), pattern.others().orElse(NodeFilter.ANY)))
+            if (!isSaved && !pattern.isView() && filter.lacksQuantifier())
+                throw new IllegalArgumentException(
+                        "this step " + filter.describeMissingQuantifier());
         List<String> ends = pattern.isMessage() ? List.of("from", "to") : List.of("node");
         List<String> fields =
                 Stream.concat(

@@ -50,9 +50,9 @@ final class CommandSteps {
         List<Integer> selected = send.nodes().resolve(context);
         if (client == null) return selected;
         if (!selected.contains(client.port))
-            context.warn(
+            context.refuse(
                     step.line(),
-                    "goes to %s, where its client is connected, although '%s' is now another node. Use a new client for that node."
+                    "goes to %s, where its client is connected, although '%s' is now another node. Name the first node by its port, or use a new client for the other."
                             .formatted(client.port, send.nodes().format()));
         return List.of(client.port);
     }
@@ -270,9 +270,9 @@ final class CommandSteps {
                             && client.wasOpened()
                             && !client.isStalled();
             if (mayStillCome && isShuttingDown && remainingNanos() <= 0)
-                context.warn(
+                context.refuse(
                         step.line(),
-                        "has sent SHUTDOWN, but %s has not exited yet. Add 'within' to wait for that."
+                        "has sent SHUTDOWN, but %s has not exited yet. Wait for that with a longer 'within', or go on at once with pending = yes."
                                 .formatted(port));
             if (mayStillCome
                     && remainingNanos() > 0
@@ -301,9 +301,9 @@ final class CommandSteps {
             if (answer.isReply
                     && send.within().isPositive()
                     && takenNanos > send.within().toNanos() + RETRY_NANOS)
-                context.warn(
+                context.refuse(
                         step.line(),
-                        "got its reply later than 'within' says, because a send waits at least 2s. To limit that time, use pending = yes and expect = reply.");
+                        "got its reply later than 'within' says, because a send waits at least 2s. Raise 'within', or limit that time with pending = yes and expect = reply.");
             pass(answer.detail);
         }
 

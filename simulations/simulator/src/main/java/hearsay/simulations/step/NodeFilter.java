@@ -87,13 +87,37 @@ public record NodeFilter(boolean isNegated, String savedName, TargetSelector tar
     }
 
     /// Returns whether the filter says how many of its nodes must match.
-    boolean hasQuantifier() {
+    private boolean hasQuantifier() {
         return !isNegated
                 && savedName.isEmpty()
                 && (needsEach()
                         || join == Join.OR
                         || target.members().stream()
                                 .noneMatch(member -> widen(member).equals(member)));
+    }
+
+    /// Returns whether the filter names a group of nodes, but not how many of them must match.
+    public boolean lacksQuantifier() {
+        boolean isGroup =
+                switch (target) {
+                    case TargetSelector.Union _,
+                            TargetSelector.In _,
+                            TargetSelector.PlaceOf _,
+                            TargetSelector.WithReplicas _ -> true;
+                    default -> false;
+                };
+        return isGroup && !isNegated && savedName.isEmpty() && !hasQuantifier();
+    }
+
+    /// Returns whether only a run shows how many nodes the filter selects.
+    boolean refersToEarlierStep() {
+        return !isNegated && (!savedName.isEmpty() || target instanceof TargetSelector.It);
+    }
+
+    /// Returns a sentence without its subject, which is the step.
+    public String describeMissingQuantifier() {
+        return "would be met by any one node of '%s'. List the nodes with 'or' if you mean that, or with 'and' if each must match."
+                .formatted(format());
     }
 
     /// Returns whether one number of nodes says when an `expect` is met.

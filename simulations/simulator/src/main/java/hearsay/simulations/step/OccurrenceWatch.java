@@ -1,6 +1,5 @@
 package hearsay.simulations.step;
 
-import hearsay.simulations.protocol.FieldType;
 import hearsay.simulations.protocol.Occurrence;
 import hearsay.simulations.protocol.Participants;
 import hearsay.simulations.step.StepReport.Status;
@@ -26,19 +25,7 @@ final class OccurrenceWatch extends Watch {
 
     @Override
     void start() {
-        if (isNever()) {
-            runningSamples = context.sample(step.timeLimit(), this::canOccur);
-            if (pattern.fields().contains("reason"))
-                context.warn(
-                        step.line(),
-                        "also passes if a server words its reason differently. Leave out the reason to forbid all.");
-            for (FieldCondition condition : pattern.conditions())
-                if (FieldType.of(condition.field()) == FieldType.TEXT
-                        && condition.text().contains(" or "))
-                    context.warn(
-                            step.line(),
-                            "takes 'or' as a part of the text. Use any-order for alternatives.");
-        }
+        if (isNever()) runningSamples = context.sample(step.timeLimit(), this::canOccur);
         boolean isSimulated = context.testbed.runtime().isSimulated();
         context.testbed.at(deadlineNanos + (isSimulated ? 0 : LOG_DELAY_NANOS), this::expire);
         if (isSimulated) scanWithGap();
@@ -54,7 +41,7 @@ final class OccurrenceWatch extends Watch {
         if (isOver()) return;
         long changedNanos = context.log.changedNanos();
         if (matchesInGap().anyMatch(each -> each.nanos() >= changedNanos)) {
-            context.warn(step.line(), "has a match " + GAP_ADVICE);
+            context.refuse(step.line(), "has a match " + GAP_ADVICE);
             if (!isNever()) context.log.reopenGap();
         }
         if (!isNever()) nextNumber = 0;

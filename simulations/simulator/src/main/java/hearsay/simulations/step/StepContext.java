@@ -1,12 +1,12 @@
 package hearsay.simulations.step;
 
-import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.eventlog.NodeNames;
 import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.protocol.Occurrence;
 import hearsay.simulations.protocol.Participants;
+import hearsay.simulations.syntax.InvalidScenarioException.Problem;
 import hearsay.simulations.testbed.ScenarioTestbed;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +30,9 @@ final class StepContext {
 
     private final List<Integer> sentinels;
     final OccurrenceLog log = new OccurrenceLog();
-    final Set<Doubt> warnings = new LinkedHashSet<>();
+
+    /// The steps that have turned out to check less than they seem to.
+    final Set<Problem> refusals = new LinkedHashSet<>();
 
     /// The time in which the most distant node accepted a connection and answered a command.
     long exchangeNanos;
@@ -85,7 +87,7 @@ final class StepContext {
         return samples;
     }
 
-    void warn(int line, String text) {
-        warnings.add(Kind.WEAK_STEP.of("The step in line %s %s".formatted(line, text)));
+    void refuse(int line, String text) {
+        refusals.add(new Problem("steps", 0, "the step in line %s %s".formatted(line, text)));
     }
 }

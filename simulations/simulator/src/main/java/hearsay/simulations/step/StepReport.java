@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 ///
 /// @param results one for each step, with groups flattened
 /// @param trace the messages and events for a sequence diagram
-/// @param doubts the faults without effect, and the steps that may check less than they seem to
+/// @param doubts the faults without effect, and the pending commands that were rejected
 public record StepReport(List<Result> results, List<Occurrence> trace, List<Doubt> doubts) {
 
     public static final StepReport NONE = new StepReport(List.of(), List.of(), List.of());

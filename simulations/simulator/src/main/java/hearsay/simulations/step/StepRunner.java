@@ -13,6 +13,7 @@ import hearsay.simulations.protocol.ProtocolEvents;
 import hearsay.simulations.protocol.ViewQuery;
 import hearsay.simulations.step.StepReport.Result;
 import hearsay.simulations.step.StepReport.Status;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.testbed.Operator;
 import hearsay.simulations.testbed.ScenarioTestbed;
 import java.time.Duration;
@@ -31,8 +32,19 @@ public final class StepRunner {
     private static final Duration GRACE_PERIOD = Duration.ofMinutes(1);
 
     private record Injected(Step step, Injection injection) {
-        boolean isUnmatchedClientFault() {
-            return injection.fault() instanceof Fault.Client && injection.hits() == 0;
+        /// Returns whether later steps assume an effect that the fault has not had. Other faults
+        /// differ: one may find no message to drop because the server failed to send it.
+        boolean isUnmetPremise() {
+            Fault fault = injection.fault();
+            return injection.hits() == 0
+                    && (fault instanceof Fault.Client
+                            || fault instanceof Fault.Release
+                            || fault instanceof Fault.ReleaseMessages);
+        }
+
+        String describeMiss() {
+            return "The fault in line %s had no effect, because %s."
+                    .formatted(step.line(), injection.whyNoHits());
         }
     }
 
@@ -235,23 +247,25 @@ public final class StepRunner {
                     reason);
     }
 
+    /// @throws InvalidScenarioException if the steps have passed, but one of them has checked less
+    ///   than it seems to
     public StepReport report() {
         giveUp("The run ended during this step.");
+        if (current == steps.size() && !context.refusals.isEmpty())
+            throw new InvalidScenarioException(List.copyOf(context.refusals));
         injected.stream()
-                .filter(Injected::isUnmatchedClientFault)
+                .filter(Injected::isUnmetPremise)
                 .findFirst()
                 .ifPresent(this::withdrawFailure);
         List<String> missedFaults =
                 injected.stream()
                         .filter(each -> current == steps.size() && each.injection.hits() == 0)
                         .map(each ->
-                                "The fault in line %s had no effect, because %s. If that is expected, add optional = yes."
-                                        .formatted(each.step.line(), each.injection.whyNoHits()))
+                                each.describeMiss() + " If that is expected, add optional = yes.")
                         .toList();
         List<Doubt> doubts = new ArrayList<>(Kind.MISSING_FAULT.ofEach(missedFaults));
         if (current == steps.size())
             doubts.addAll(Kind.REJECTED_COMMAND.ofEach(commands.unnoticedRejections()));
-        doubts.addAll(context.warnings);
         return new StepReport(
                 steps.stream()
                         .flatMap(Step::flatten)
@@ -263,12 +277,13 @@ public final class StepRunner {
                 doubts);
     }
 
-    /// A step that fails without the client fault that it assumes shows nothing about the server.
-    /// Other faults differ: one may find no message to drop because the server failed to send it.
+    /// A step that fails without the fault that it assumes shows nothing about the server.
     private void withdrawFailure(Injected missed) {
         String reason =
-                "\nThe fault in line %s had no effect. Client faults hit workloads and programs, but not the connections of steps."
-                        .formatted(missed.step.line());
+                missed.injection.fault() instanceof Fault.Client
+                        ? "\nThe fault in line %s had no effect. Client faults hit workloads and programs, but not the connections of steps."
+                                .formatted(missed.step.line())
+                        : "\n" + missed.describeMiss();
         results.replaceAll((step, result) ->
                 result.status() == Status.FAILED
                         ? new Result(

@@ -64,14 +64,10 @@ abstract sealed class Watch permits OccurrenceWatch, ViewWatch {
     private NodeSelection select(NodeFilter filter) {
         NodeSelection selection = filter.select(context, pattern.isView() ? NodeSelection.EACH : 1);
         if (!isNever()
+                && filter.refersToEarlierStep()
                 && !selection.needsEach()
-                && selection.ports().size() > 1
-                && !filter.hasQuantifier()
-                && !filter.isNegated())
-            context.warn(
-                    step.line(),
-                    "is met by any one node of '%s'. Join the nodes with 'or' if you mean that, or with 'and' if each must match."
-                            .formatted(filter.format()));
+                && selection.ports().size() > 1)
+            context.refuse(step.line(), filter.describeMissingQuantifier());
         return selection;
     }
 

@@ -3,8 +3,9 @@ package hearsay.simulations.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
-import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -168,18 +169,62 @@ class StepEvidenceTest {
                     .hasMessageContaining("nodes of one group");
     }
 
-    @Test
-    void list_with_commas_keeps_its_meaning_and_warns() {
-        var run =
-                ScenarioRun.of(
-                        read(
-                                "cluster",
-                                "{ crash = 7000 }, { expect = elected, node = \"7003, 7004\" }"),
-                        1);
-        assertThat(Verdict.of(run).exitCode()).isZero();
-        assertThat(run.doubts())
-                .map(Doubt::text)
-                .anyMatch(text -> text.contains("any one node of '7003, 7004'"));
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    any one node of '7003, 7004' | { expect = elected, node = "7003, 7004" }
+                    any one node of              | { expect = ping, to = machine of 7000 }
+                    leave out the reason         | { never = refuses-vote, with { reason = "already*" }, for = 1s }
+                    'or' would be a part         | { never = publish, with { channel = "a or b" }, for = 1s }
+                    """)
+    void step_that_checks_less_than_it_seems_to_is_refused_unless_it_was_saved(
+            String message, String step) {
+        assertThatThrownBy(() -> read("cluster", step)).hasMessageContaining(message);
+        assertThat(read("cluster", step + "]\nformat = 4, faults = [").hasSteps()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    any one node of 'it'  | { delay = "7000, 7001", by = 1ms }, { expect = ping, from = it }
+                    later than 'within'   | { pause = 7000, for = 500ms }, { send = 7000, command = PING, within = 100ms }
+                    has not exited yet    | { pause = 7003 }, { send = 7000, command = "SET b 1" }, { send = 7000, command = SHUTDOWN }
+                    is now another node   | { send = master of slot 0, client = a, command = PING }, { failover = 7003 }, { wait = 1s }, { send = master of slot 0, client = a, command = PING }
+                    """)
+    void step_that_has_checked_less_than_it_seems_to_is_refused_in_place_of_a_pass(
+            String message, String steps) {
+        var scenario = read("cluster", steps);
+
+        assertThatThrownBy(() -> ScenarioRun.of(scenario, 1))
+                .isInstanceOf(InvalidScenarioException.class)
+                .hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    UNDECIDED | 7003 to 7001
+                    UNDECIDED | 7001 to 7003, count = 1
+                    PASSED    | 7003 to 7001, count = 1
+                    """)
+    void release_without_effect_does_not_blame_the_server(Outcome outcome, String release) {
+        String steps =
+                """
+                { hold = 7003, direction = from, type = auth-req }, { crash = 7000 }
+                { expect = auth-req, from = 7003, to = 7001 }, { release = %s }
+                { expect = votes, node = 7001, within = 100ms }
+                """;
+        var run = ScenarioRun.of(read("cluster", steps.formatted(release)), 1);
+
+        assertThat(Verdict.of(run).outcome()).isEqualTo(outcome);
     }
 
     @Test
