@@ -40,11 +40,11 @@ class StepsAndCopiesIT {
             delimiter = '|',
             textBlock =
                     """
-                    0 | between two attempts | { expect = state-ok, node = 7001, within = 1s }
-                    0 | between two attempts | { expect = elected, within = 1s }, { expect = state-ok, node = 7001 and 7002, within = 1s }
+                    64 | between two attempts | { expect = state-ok, node = 7001, within = 1s }
+                    64 | between two attempts | { expect = elected, within = 1s }, { expect = state-ok, node = 7001 and 7002, within = 1s }
                     1 | between two attempts | { expect = auth-ack, within = 1s }
                     0 | All steps passed     | { never = auth-req, for = 1s }
-                    0 | between two attempts | { never = elected, for = 1s }
+                    64 | between two attempts | { never = elected, for = 1s }
                     1 | It occurred          | { expect = elected, within = 1s }, { never = state-ok, node = 7001, for = 1s }
                     1 | did not occur        | { expect = state-ok, node = 7001, within = 1s }, { expect = elected, within = 1s }
                     1 | did not occur        | { send = 7001, command = PING }, { expect = state-ok, node = 7001, within = 1s }
@@ -82,13 +82,14 @@ class StepsAndCopiesIT {
             delimiter = '|',
             textBlock =
                     """
-                    7001 | 1 | 0 | 7000 is 10.0.0.1:7001 | { crash = 7000 }, { expect = votes, with { candidate = 7003 } }, { expect = elected, node = 7003 }
-                    7001 | 1 | 0 | 7000 is 10.0.0.1:7001 | { send = 7000, command = "GET a", reply = "MOVED*:7002" }
-                    7000 | 0 | 0 | 7003 is 10.0.0.4:7000 | { crash = 7000 }, { expect = elected, node = 7003 }
-                    7001 | 1 | 0 | All steps passed      | { crash = master of slot 0 }, { expect = elected, node = 7004 }
-                    7001 | 1 | 1 | 10.0.0.4:7004 for 7003 | { crash = master of slot 0 }, { expect = elected, node = 7003, within = 5s }
+                    7001 | 1 | 64 | any of 10.0.0.3:7003, 10.0.0.4:7004 | { crash = 7000 }, { expect = votes, with { candidate = 7003 } }
+                    7001 | 1 | 64 | any of 10.0.0.1:7001, 10.0.0.2:7002 | { crash = 7001 }, { expect = elected }
+                    7000 | 0 | 64 | '7000' may be any of  | { crash = 7000 }, { expect = elected, node = 7003 }
+                    7001 | 1 | 0  | 7000 is 10.0.0.1:7001 | { send = 7000, command = "GET a", reply = "MOVED*:7002" }
+                    7001 | 1 | 0  | All steps passed      | { crash = 7003 }, { expect = elected, node = 7006 }
+                    7001 | 1 | 0  | All steps passed      | { crash = "10.0.0.1:7001" }, { expect = elected, node = 7004 }
                     """)
-    void ports_are_either_all_the_copys_or_all_the_users(
+    void port_that_may_be_the_copys_or_the_users_is_refused(
             int firstPort, int stride, int exitCode, String text, String steps) throws IOException {
         write("nodes.txt", nodes(firstPort, stride, -1));
 

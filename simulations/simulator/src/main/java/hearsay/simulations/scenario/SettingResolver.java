@@ -3,7 +3,6 @@ package hearsay.simulations.scenario;
 import hearsay.gossip.version.Difference;
 import hearsay.node.config.StockConfig;
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.world.NodeOverrides;
@@ -160,18 +159,16 @@ final class SettingResolver {
         return replaced;
     }
 
-    /// Returns a warning if the user has asked for another number of members than the copy has.
-    Optional<Doubt> findReplacedCount(
-            String members, ScenarioSection section, String key, int count) {
+    /// Reports an error if the user has asked for another number of members than the copy has.
+    void checkCount(String members, ScenarioSection section, String key, int count) {
         boolean isUsers =
                 fileOrigin == Origin.USER || WorldSettings.isSetting(section.originOf(key));
-        if (copy.group().isEmpty() || !isUsers || section.integer(key, count) == count)
-            return Optional.empty();
-        return Optional.of(
-                Doubt.Kind.REPLACED_SETTING.about(
-                        members,
-                        "The number of %s is that of your deployment, %s. To try another, change the input of like."
-                                .formatted(members, count)));
+        if (copy.group().isEmpty() || !isUsers || section.integer(key, count) == count) return;
+        section.errors()
+                .add(
+                        section.originOf(key),
+                        "the number of %s is that of your deployment, %s; remove '%s', or change the input of like"
+                                .formatted(members, count, key));
     }
 
     private boolean wins(String name, ScenarioSection section, String key, boolean isCopied) {

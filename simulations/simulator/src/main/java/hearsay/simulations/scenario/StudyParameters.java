@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/// Gives the parameters of a study the values of a copied deployment, unless the user has set them.
-/// Everything that the study derives from a parameter then follows the copy too.
+/// Gives the parameters of a study or another built-in scenario the values of a copied deployment,
+/// unless the user has set them. Everything that derives from a parameter then follows the copy.
 final class StudyParameters {
     private static final String DIRECTIVES = "redis-conf.";
 

@@ -1,7 +1,6 @@
 package hearsay.simulations.scenario;
 
 import hearsay.node.proxy.OldConnections;
-import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.fault.Latency;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.fault.Topology;
@@ -180,14 +179,12 @@ final class WorldReader {
                         settings.settledAmong(directives.keySet()));
         directives.putAll(data.directives());
         settings.markCopied(data.directives().keySet());
-        List<Doubt> notes = new ArrayList<>(data.notes());
-        settings.findReplacedCount("replicas", world, "replicas", replicas).ifPresent(notes::add);
-        settings.findReplacedCount("Sentinels", sentinels, "count", sentinelCount)
-                .ifPresent(notes::add);
+        settings.checkCount("replicas", world, "replicas", replicas);
+        settings.checkCount("Sentinels", sentinels, "count", sentinelCount);
         var platform =
                 PlatformReader.read(world, data.plan(), sentinelCount == 0 && !world.has("managed"))
                         .withRules(world.read(RulesPlan.KEY, defaults.rules(), RulesPlan::parse))
-                        .copying(ClusterModelReader.originalOf(model, world, notes));
+                        .copying(ClusterModelReader.originalOf(model, world, data.notes()));
         world.close();
 
         int masterCount =

@@ -55,6 +55,11 @@ public final class WorldSettings {
             Config scenario, Origin fileOrigin, Map<String, String> settings, Config parameters) {
         Config changed =
                 parameters.hasPath(RulesPlan.KEY) ? redirectRules(scenario, settings) : scenario;
+        boolean keepsWrittenParts =
+                fileOrigin == Origin.USER
+                        || (fileOrigin == Origin.BUILT_IN
+                                && settings.keySet().stream()
+                                        .noneMatch(name -> name.matches("(world\\.)?like")));
         for (var setting : settings.entrySet()) {
             Optional<String> path = pathOf(setting.getKey(), parameters);
             boolean isMillis =
@@ -66,7 +71,7 @@ public final class WorldSettings {
                 changed = withWorkloadValue(changed, path.get(), value);
                 continue;
             }
-            if (!fileOrigin.yieldsToCopy()) value = withWrittenParts(changed, path.get(), value);
+            if (keepsWrittenParts) value = withWrittenParts(changed, path.get(), value);
             changed =
                     withoutAliases(withCapacitySection(changed, path.get()), path.get())
                             .withValue(

@@ -6,10 +6,10 @@ public enum Origin {
     STOCK,
     /// The example value of a built-in study.
     STUDY,
+    /// The value of another built-in scenario.
+    BUILT_IN,
     /// The deployment that `like` copies.
     COPY,
-    /// Another built-in scenario, whose faults and times fit only its own values.
-    BUILT_IN,
     /// The user's file, `--set` or `--sweep`.
     USER;
 

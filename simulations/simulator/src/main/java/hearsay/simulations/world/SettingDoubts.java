@@ -5,8 +5,6 @@ import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// Names the settings in which a world differs from the deployment that it copies.
 public final class SettingDoubts {
@@ -24,22 +22,7 @@ public final class SettingDoubts {
                                                 : labelOf(name),
                                         "The copy does not have your %s %s."
                                                 .formatted(labelOf(name), quoteIfEmpty(value)))));
-        findReplacedByBuiltIn(plan).ifPresent(doubts::add);
         return doubts;
-    }
-
-    private static Optional<Doubt> findReplacedByBuiltIn(WorldPlan plan) {
-        String names =
-                plan.config().replaced().keySet().stream()
-                        .filter(name -> plan.originOf(name) == Origin.BUILT_IN)
-                        .map(SettingDoubts::labelOf)
-                        .collect(Collectors.joining(", "));
-        if (names.isEmpty()) return Optional.empty();
-        return Optional.of(
-                Kind.REPLACED_SETTING.about(
-                        names,
-                        "The scenario replaces your %s. To test your own, give it with --set."
-                                .formatted(names)));
     }
 
     private static String labelOf(String name) {

@@ -91,7 +91,6 @@ final class CopyPorts {
                 });
         List<Doubt> notes = new ArrayList<>();
         describeRenaming().map(Kind.COPIED_INPUT::of).ifPresent(notes::add);
-        notes.addAll(Kind.AMBIGUOUS_PORT.ofEach(names.notes()));
         notes.addAll(otherNotes);
         return new Original(
                 targets, refusals, notes, deployment.monitor().map(MonitorSettings::name));

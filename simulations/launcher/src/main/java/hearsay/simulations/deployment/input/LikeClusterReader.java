@@ -219,7 +219,7 @@ public final class LikeClusterReader implements ClusterReader {
             int firstPort,
             ScenarioTargets targets,
             Optional<Supplier<ReportedData>> data) {
-        var names = new MemberNames(deployment, firstPort, targets.words());
+        var names = new MemberNames(deployment, firstPort, targets);
         Predicate<Member> isCopied =
                 membersToCopy(
                                 deployment,

@@ -2,8 +2,8 @@ package hearsay.simulations.deployment.input;
 
 import hearsay.simulations.deployment.Deployment;
 import hearsay.simulations.deployment.Member;
+import hearsay.simulations.scenario.ScenarioTargets;
 import hearsay.simulations.world.SentinelPlan;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Decides which member of a deployment each name in a scenario stands for.
 ///
@@ -19,21 +20,22 @@ import java.util.TreeMap;
 /// separately.
 ///
 /// The two can collide. In a cluster on the ports 7001 to 7006, 7003 is the third master's port and
-/// the first replica's number. The port wins, unless the scenario evidently counts its nodes, as
-/// one that also says 7000 does.
+/// the first replica's number. A built-in scenario means the number. A user's scenario means the
+/// port if it has another name that can only be the deployment's, such as 7006. Otherwise the name
+/// stands for both members, and is refused.
 final class MemberNames {
 
     private final Deployment deployment;
     private final Set<String> words;
+    private final boolean isBuiltIn;
     private final Map<Member, Integer> numbers = new LinkedHashMap<>();
     private final Map<String, List<Member>> byName = new TreeMap<>();
     private final Set<Member> counted = new HashSet<>(); // never iterated
-    private final List<String> notes = new ArrayList<>();
 
-    /// @param words the words of the scenario's targets
-    MemberNames(Deployment deployment, int firstPort, Set<String> words) {
+    MemberNames(Deployment deployment, int firstPort, ScenarioTargets targets) {
         this.deployment = deployment;
-        this.words = words;
+        words = targets.words();
+        isBuiltIn = targets.isBuiltIn();
         deployment.members().forEach(this::addOwnNames);
         addNumbers(servers(), firstPort);
         addNumbers(deployment.sentinels(), SentinelPlan.FIRST_PORT);
@@ -50,21 +52,20 @@ final class MemberNames {
 
     private void addNumbers(List<Member> members, int first) {
         for (int i = 0; i < members.size(); i++) numbers.put(members.get(i), first + i);
-        if (!usesOwnNames(members)) {
-            List<Member> mentioned =
-                    members.stream().filter(member -> words.contains(numeralOf(member))).toList();
-            if (mentioned.stream().anyMatch(this::showsCounting)) {
-                counted.addAll(members);
-                notes.add(
-                        "The scenario's ports from %s on are read as those of the copy, not as your own. To name one of your nodes, write its address."
-                                .formatted(first));
-            } else {
-                describeCollisions(mentioned);
-            }
-        }
-        for (Member member : members)
-            if (counted.contains(member) || !byName.containsKey(numeralOf(member)))
+        boolean mayCount = !usesOwnNames(members);
+        List<Member> mentioned =
+                members.stream().filter(member -> words.contains(numeralOf(member))).toList();
+        if (mayCount && mentioned.stream().anyMatch(member -> isBuiltIn || showsCounting(member)))
+            counted.addAll(members);
+        for (Member member : members) {
+            List<Member> owners = withPort(numberOf(member));
+            if (owners.isEmpty() || (isBuiltIn && counted.contains(member)))
                 byName.put(numeralOf(member), List.of(member));
+            else if (counted.contains(member) || (mayCount && mentioned.contains(member)))
+                byName.put(
+                        numeralOf(member),
+                        Stream.concat(owners.stream(), Stream.of(member)).distinct().toList());
+        }
     }
 
     /// Returns whether the scenario names one of these members by a word that is no number.
@@ -77,27 +78,11 @@ final class MemberNames {
     }
 
     /// Returns whether a scenario that uses the members' own ports would not have this member's
-    /// number: as a port it is ambiguous, or the member has its own port among the numbers.
+    /// number: it is nobody's port, and the member has its own port among the numbers.
     private boolean showsCounting(Member member) {
-        List<Member> owners = withPort(numberOf(member));
-        return owners.size() > 1
-                || (owners.isEmpty()
-                        && goesByOwnPort(member)
-                        && numbers.containsValue(member.address().port()));
-    }
-
-    private void describeCollisions(List<Member> mentioned) {
-        List<String> replacements = new ArrayList<>();
-        for (Member member : mentioned) {
-            List<Member> owners = withPort(numberOf(member));
-            if (!owners.isEmpty() && !owners.contains(member))
-                replacements.add(member.name() + " for " + numberOf(member));
-        }
-        if (!replacements.isEmpty())
-            notes.add(
-                    "The scenario's ports are read as your own. If they count the nodes of the input instead, write "
-                            + String.join(", ", replacements)
-                            + ".");
+        return withPort(numberOf(member)).isEmpty()
+                && goesByOwnPort(member)
+                && numbers.containsValue(member.address().port());
     }
 
     /// Returns the members that each name may stand for.
@@ -126,11 +111,6 @@ final class MemberNames {
 
     List<Member> withPort(int port) {
         return deployment.members(member -> member.address().port() == port);
-    }
-
-    /// Returns sentences on how colliding names were read.
-    List<String> notes() {
-        return notes;
     }
 
     private String numeralOf(Member member) {

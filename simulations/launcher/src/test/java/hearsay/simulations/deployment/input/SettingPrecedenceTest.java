@@ -65,11 +65,18 @@ class SettingPrecedenceTest {
     }
 
     @Test
-    void another_built_in_scenario_warns_that_it_keeps_its_value() throws IOException {
+    void another_built_in_scenario_yields_to_the_copy() throws IOException {
         var scenario = load("atomic-migration-race", NODES + "cluster-node-timeout 7000", Map.of());
 
-        assertThat(subjects(scenario, Kind.REPLACED_SETTING))
-                .containsExactly("cluster-node-timeout");
+        assertThat(scenario.world().nodeTimeout()).hasSeconds(7);
+        assertThat(subjects(scenario, Kind.UNLIKE_COPY)).isEmpty();
+    }
+
+    @Test
+    void a_parameter_of_a_built_in_scenario_follows_the_copy() throws IOException {
+        var scenario = load("kill-master", NODES + "cluster-node-timeout 7000", Map.of());
+
+        assertThat(scenario.parameters()).containsEntry("timeout", "7s");
     }
 
     @Test
@@ -118,13 +125,9 @@ class SettingPrecedenceTest {
     }
 
     @Test
-    void a_count_that_the_copied_group_replaces_gets_a_warning() throws IOException {
-        var scenario = load("choose-down-after", GROUP, Map.of("world.replicas", "3"));
-
-        assertThat(scenario.world().platform().original().notes())
-                .filteredOn(note -> note.kind() == Kind.REPLACED_SETTING)
-                .map(Doubt::subject)
-                .containsExactly("replicas");
+    void a_count_that_the_copied_group_would_replace_is_refused() {
+        assertThatThrownBy(() -> load("choose-down-after", GROUP, Map.of("world.replicas", "3")))
+                .hasMessageContaining("the number of replicas is that of your deployment, 1");
     }
 
     @Test
