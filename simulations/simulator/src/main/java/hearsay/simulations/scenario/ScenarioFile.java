@@ -146,7 +146,7 @@ public final class ScenarioFile {
         var format = ScenarioFormat.of(parsed, text, errors);
         Config parameters = readParameters(parsed.root().get("parameters"), settings);
         Origin origin = originOfValues(text);
-        if (origin == Origin.STUDY) parameters = adoptCopy(parsed, parameters, settings);
+        if (origin.yieldsToCopy()) parameters = adoptCopy(parsed, parameters, settings);
         Config upgraded = format.upgrade(resolve(parsed, parameters));
         if (isClaim) upgraded = OldWords.renameAll(upgraded);
         var root =
@@ -169,7 +169,8 @@ public final class ScenarioFile {
                                 .warnIfNarrow(settings.keySet())
                         : stated;
         var each = new EachTarget(world, root.text(Schedule.EACH, "").strip());
-        List<Step> steps = StepReader.read(root, world, each);
+        List<Step> steps =
+                StepReader.read(root, world, each, hasFormat || ScenarioFormat.isSavedLayout(text));
         Duration stepsTime =
                 steps.stream().map(Step::timeLimit).reduce(Duration.ZERO, Duration::plus);
         Duration duration =
