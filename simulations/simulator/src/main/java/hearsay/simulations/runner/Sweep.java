@@ -71,6 +71,11 @@ public record Sweep(List<Axis> axes, Map<String, String> fixed) {
                             .whyUnused(points);
             if (problem.isPresent()) throw error(problem.get());
         }
+        Optional<String> replaced = ReplacedSetting.find(points.stream().map(cached).toList());
+        if (replaced.isPresent())
+            throw error(
+                    "a command of the scenario sets %s, which would replace the swept value. Use a parameter in that command and sweep it, or remove the command."
+                            .formatted(replaced.get()));
         List<Map<String, String>> cases =
                 grid.stream()
                         .flatMap(point -> casesOf(point, cached.apply(complete(point, false))))

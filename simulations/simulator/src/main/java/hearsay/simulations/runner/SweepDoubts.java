@@ -3,13 +3,9 @@ package hearsay.simulations.runner;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
-import hearsay.simulations.fault.Fault;
-import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -18,9 +14,7 @@ final class SweepDoubts {
     private SweepDoubts() {}
 
     static List<Doubt> of(List<Candidate> points) {
-        return points.size() < 2
-                ? List.of()
-                : Stream.concat(findIdenticalRuns(points), findReplacedSettings(points)).toList();
+        return findIdenticalRuns(points).toList();
     }
 
     private static Stream<Doubt> findIdenticalRuns(List<Candidate> points) {
@@ -51,48 +45,5 @@ final class SweepDoubts {
         double peak = MetricId.PEAK_MEMORY.find(run.metrics()).orElse(0);
         double share = MetricId.PEAK_MEMORY_SHARE.find(run.metrics()).orElse(0);
         return run.hash() ^ Double.doubleToLongBits(peak + share);
-    }
-
-    /// Finds the settings that differ between the points, until a command gives all of them one
-    /// value.
-    private static Stream<Doubt> findReplacedSettings(List<Candidate> points) {
-        List<Scenario> scenarios =
-                points.stream().map(point -> point.cases().getFirst().scenario()).toList();
-        List<String> shared = settingCommandsOf(scenarios.getFirst());
-        scenarios.forEach(scenario -> shared.retainAll(settingCommandsOf(scenario)));
-        return shared.stream()
-                .flatMap(command -> Stream.of(command.split("\\s+")))
-                .filter(word ->
-                        scenarios.stream()
-                                        .map(each -> valueOf(word, each.world()))
-                                        .distinct()
-                                        .count()
-                                > 1)
-                .map(name ->
-                        Kind.REPLACED_SETTING.about(
-                                name,
-                                "The scenario sets %s while it runs, which replaces the swept value. Use a parameter in that command."
-                                        .formatted(name)));
-    }
-
-    private static List<String> settingCommandsOf(Scenario scenario) {
-        List<String> commands = new ArrayList<>();
-        for (var scheduled : scenario.allFaults().toList())
-            if (scheduled.fault() instanceof Fault.Order order
-                    && order.command().matches("(?is)\\s*(config|sentinel)\\s+set\\s.*"))
-                commands.add(order.command().toLowerCase(Locale.ROOT));
-        return commands;
-    }
-
-    private static Object valueOf(String setting, WorldPlan world) {
-        return switch (setting) {
-            case "cluster-node-timeout", "down-after-milliseconds" -> world.detectionTimeout();
-            case "quorum", "failover-timeout", "parallel-syncs" -> world.sentinelPlan();
-            default ->
-                    world.directives().entrySet().stream()
-                            .filter(entry -> SweptSetting.isSameDirective(setting, entry.getKey()))
-                            .map(Map.Entry::getValue)
-                            .toList();
-        };
     }
 }
