@@ -40,14 +40,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// `hearsay explain`: says what happened in an incident, from the logs of the servers.
+/// `hearsay explain`: merges the logs of an incident into one timeline.
 @Command(
         name = "explain",
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        header = "Explains an incident from the logs of Redis or Valkey servers and Sentinels.",
+        header = "Merges the logs of Redis or Valkey servers and Sentinels into one timeline.",
         description = {
-            "Says who failed, who took over and why, and cites the lines. It only reads the files.",
+            "Shows who failed and who took over, and cites the lines. It gives a cause where a line states one, and marks any other as suggested. It only reads the files.",
             ""
         },
         exitCodeListHeading = "%nExit codes:%n",

@@ -62,7 +62,7 @@ import picocli.CommandLine.Spec;
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:safe: it recovers from any single failure; with --ok-to-stop or --plan: yes",
+            "0:safe: its layout survives any one failure; with --ok-to-stop or --plan: yes",
             "1:unsafe: it does not, or is down already; with --ok-to-stop or --plan: no",
             "2:the input or the command line is invalid",
             "3:there is no cluster",
@@ -115,7 +115,9 @@ public final class ReviewCommand implements Callable<Integer> {
     @Option(
             names = "--ok-to-stop",
             paramLabel = "NAME",
-            description = "Answers whether this machine, zone, pod or node may be stopped now.")
+            description =
+                    "Answers whether this machine, zone, pod or node may be stopped now. For a yes, a FILE must"
+                            + " show the replicas' links, as INFO replication does.")
     private Optional<String> stopTarget = Optional.empty();
 
     @Option(

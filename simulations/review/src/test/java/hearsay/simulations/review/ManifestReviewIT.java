@@ -537,7 +537,8 @@ class ManifestReviewIT {
             write("nodes", read("nodes.txt")), "--places", write("pods", read("pods.txt"))
         };
 
-        assertThat(execute(List.of(servers), "--ok-to-stop=redis-3").text()).startsWith("Yes:");
+        assertThat(execute(List.of(servers), "--ok-to-stop=redis-3").text())
+                .contains("whether replication works on redis-4, redis-5.");
         assertThat(execute(List.of(servers), "--ok-to-stop=pod/redis-0").text())
                 .startsWith("No: redis-0 is a master");
         assertThat(execute(List.of(servers), "--ok-to-stop=redis-3", "--json").text())

@@ -70,7 +70,7 @@ class ReviewCommandIT {
 
         assertThat(result.exitCode()).isZero();
         assertThat(result.out())
-                .startsWith("No single process")
+                .startsWith("The layout survives any one failure")
                 .contains("cannot show a broken link", "In handshake");
         Scenario replay =
                 ScenarioCatalogue.find(
@@ -145,7 +145,7 @@ class ReviewCommandIT {
             delimiter = '|',
             textBlock =
                     """
-                    10.2.0.2      | 0 | Yes: no master with slots runs there
+                    10.2.0.2      | 4 | Cannot tell: The input does not show whether replication works on 10.2.0.1:7001
                     10.2.0.1      | 1 | No: 10.2.0.1:7000 is a master. First let a replica take its place: redis-cli -h 10.2.0.2 -p 7001 CLUSTER FAILOVER
                     7000          | 2 | 3 members have the port 7000
                     10.2.0.9      | 2 | There is no machine, zone or member
@@ -156,6 +156,14 @@ class ReviewCommandIT {
 
         assertThat(result.exitCode()).isEqualTo(exitCode);
         assertThat(result.out() + result.err()).startsWith(sentence);
+    }
+
+    @Test
+    void ok_to_stop_says_yes_if_the_text_shows_the_links_that_remain() throws IOException {
+        String link = "10.2.0.1:7001> INFO replication\nrole:slave\nmaster_link_status:up\n";
+
+        assertThat(review(readSample(TWO_MASTERS_ON_ONE_HOST) + link, "--ok-to-stop=10.2.0.2").out())
+                .startsWith("Yes: no master with slots runs there");
     }
 
     @Test
@@ -199,7 +207,7 @@ class ReviewCommandIT {
         assertThat(result.exitCode()).isEqualTo(4);
         assertThat(result.out())
                 .contains("Cannot tell: Line 9", "In handshake", "cannot show a broken link")
-                .doesNotContain("Yes:", "No single");
+                .doesNotContain("Yes:", "layout survives");
     }
 
     @Test
@@ -236,7 +244,7 @@ class ReviewCommandIT {
                         "If machine 10.0.0.1 fails, no replica takes the place of the master shop: 1 of 2 Sentinels is left, and a failover takes 2.")
                 .contains("to a machine of its own helps");
         assertThat(review(THREE_MACHINES + "valkey_version:9.0.1").out())
-                .startsWith("No single process")
+                .startsWith("The layout survives any one failure")
                 .contains("as valkey-9.0");
         assertThat(review(THREE_MACHINES, "--ok-to-stop", "10.0.0.2").exitCode()).isZero();
         assertThat(review(THREE_MACHINES, "--ok-to-stop", "10.0.0.1").out())
@@ -256,7 +264,7 @@ class ReviewCommandIT {
                                 + "10.0.0.2:6379> INFO replication\nrole:slave\nmaster_link_status:down\n");
 
         assertThat(result.out())
-                .startsWith("No single process")
+                .startsWith("The layout survives any one failure")
                 .contains("link is down on 10.0.0.2:6379");
     }
 

@@ -123,8 +123,11 @@ public enum ImpliedLimit {
         if (outcome == Outcome.PASSED && this == CAPACITY)
             return finding
                     + (runs.size() > 1 && worstShard(worst).millis() > 0 ? " at worst" : "")
+                    + ", "
+                    + RecoveryFindings.AS_DECLARED
                     + describeMargin(runs);
-        if (runs.size() == 1 || outcome == Outcome.PASSED) return finding;
+        if (outcome == Outcome.PASSED) return "with these sizes and rates, " + finding;
+        if (runs.size() == 1) return finding;
         long alikeCount =
                 runs.stream().map(judgement).filter(judgement.apply(worst)::equals).count();
         String count =

@@ -26,8 +26,15 @@ public record MemoryFindings(long evictedKeys, long evictedOrLost, Optional<Peak
         }
 
         String describe() {
-            return "Memory peaks on %s at %s of its %s, with %s."
+            long added = use.copyOnWrite() + use.secondDataSet() + use.buffers();
+            String fork =
+                    added > use.buffers()
+                            ? "the fork and the sync add %s to a container: "
+                                    .formatted(ByteSizes.format(added))
+                            : "";
+            return "With these sizes and rates, %smemory peaks on %s at %s of its %s, with %s. The host's overcommit is not modelled."
                     .formatted(
+                            fork,
                             node,
                             ByteSizes.format(use.total()),
                             ByteSizes.format(limit),

@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 
 /// The sentences on whether the service recovers, in one or more runs. They start in lower case.
 public final class RecoveryFindings {
+    /// The condition of every statement that the service recovers.
+    static final String AS_DECLARED = "at the capacity and the retries that you declared";
+
     private final List<RunSummary> runs;
 
     public RecoveryFindings(List<RunSummary> all) {
@@ -25,7 +28,8 @@ public final class RecoveryFindings {
         sentences.add(
                 problem()
                         .orElseGet(() ->
-                                "under load, the service %s.".formatted(describe(worstShards()))));
+                                "under load, the service %s, %s."
+                                        .formatted(describe(worstShards()), AS_DECLARED)));
         Backlog backlog =
                 summaries()
                         .map(RecoverySummary::backlog)

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The shard has 1000 MB in a million keys. A snapshot takes 4 s, in which 100,000 writes make the
 /// kernel copy about 403 MB.
@@ -49,7 +50,7 @@ class MemoryLimitTest {
 
     @ParameterizedTest
     @CsvSource({
-        "0, 2mb, PASSED, Memory peaks",
+        "0, 2mb, PASSED, memory peaks",
         "9, 2mb, UNDECIDED, which elements",
         "9, 80mb, VIOLATED, is killed"
     })
@@ -70,7 +71,7 @@ class MemoryLimitTest {
         "1200mb, VIOLATED,  true,  is killed at its memory limit of 1.2 GB during a full sync",
         "1350mb, UNDECIDED, true,  too close to tell",
         "1500mb, UNDECIDED, false, too close to tell",
-        "1700mb, PASSED,    false, Memory peaks on 7000 at 1.4 GB of its 1.7 GB"
+        "1700mb, PASSED,    false, MB to a container: memory peaks on 7000 at 1.4 GB of its 1.7 GB"
     })
     void all_views_agree(String limit, Outcome outcome, boolean isKilled, String text) {
         var result = run("world.memory = " + limit);
@@ -81,6 +82,20 @@ class MemoryLimitTest {
         assertThat(ScenarioFixture.metric(MetricId.OOM_KILLS, result) > 0).isEqualTo(isKilled);
         assertThat(ResultJson.of(result).toString()).contains(field, "copyOnWrite", "Assumed");
         assertThat(new RunData(result, "").json()).contains(field, text, "\"causes\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "memory = 900mb",
+                "memory = 1gb, data.fragmentation = 2",
+                "nodes.7000.memory = 900mb"
+            })
+    void data_above_the_limit_is_a_kill_and_no_bad_input(String keys) {
+        var result = run("world { " + keys + " }");
+
+        assertThat(Verdict.of(result).outcome()).isEqualTo(Outcome.VIOLATED);
+        assertThat(ScenarioFixture.answer(result)).contains("7000 is killed at its memory limit");
     }
 
     @Test
@@ -348,9 +363,6 @@ class MemoryLimitTest {
                     """
                     memory = 4                            | memory: must be at least 1mb
                     memory = -1gb                         | memory:
-                    memory = 900mb                        | memory is 900 MB, but data.size
-                    memory = 1gb, data.fragmentation = 2  | with data.fragmentation
-                    nodes.7001.memory = 900mb             | nodes.7001.memory is
                     oom-kills = child                     | oom-kills has no effect
                     data.keys = 0                         | keys must be at least 1
                     data.keys = 1.5                       | keys:

@@ -3,6 +3,7 @@ package hearsay.simulations.review.verdict;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.deployment.Deployment;
+import hearsay.simulations.deployment.Health;
 import hearsay.simulations.deployment.Inventory;
 import hearsay.simulations.deployment.Member;
 import hearsay.simulations.deployment.Notice;
@@ -105,10 +106,24 @@ public final class Reviewer {
                     case ReviewQuery.Restart _ -> RestartAnswer.of(survey, effort, notices);
                     case ReviewQuery.OkToStop _ -> {
                         StopCheck check = StopCheck.of(deployment, target.orElseThrow());
+                        if (check.isSafe()) checkLinks(deployment, target.orElseThrow());
                         yield new ReviewAnswer(
                                 survey, check.isSafe(), check.sentences(), List.of(), List.of());
                     }
                 });
+    }
+
+    /// A replica that remains is no copy of its master unless its link is up.
+    private void checkLinks(Deployment deployment, Failure target) {
+        List<Member> unknown =
+                deployment.members(member ->
+                        member.isReplica()
+                                && member.health().link() == Health.Link.UNKNOWN
+                                && !target.memberIds().contains(member.id()));
+        if (!unknown.isEmpty())
+            notices.doubt(
+                    "The input does not show whether replication works on %s. Review the running servers, or add their INFO replication.",
+                    Member.names(unknown));
     }
 
     private void checkServers(Deployment deployment) {

@@ -94,7 +94,9 @@ public final class SurveyAnswer {
                             .monitor()
                             .map(monitor -> "leaves %s without a master".formatted(monitor.name()))
                             .orElse("stops this cluster");
-            return List.of("No single process, %s %s.".formatted(places, effect));
+            return List.of(
+                    "The layout survives any one failure: no single process, %s %s."
+                            .formatted(places, effect));
         }
         Map<List<Object>, List<Finding>> groups = new LinkedHashMap<>();
         List<Finding> reported = new ArrayList<>();
