@@ -11,9 +11,12 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.channels.AsynchronousSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 
@@ -84,6 +87,19 @@ public final class Escapes {
                     isDone.set(true);
                 });
         while (!isDone.get()) {}
+    }
+
+    /// Returns the virtual time that it takes to get a lock.
+    public static long realLock(Sandbox sandbox) {
+        var lock = (ReentrantLock) ((List<?>) sandbox.argument()).getFirst();
+        ((Semaphore) ((List<?>) sandbox.argument()).getLast()).release();
+        long start = System.nanoTime();
+        lock.lock();
+        try {
+            return System.nanoTime() - start;
+        } finally {
+            lock.unlock();
+        }
     }
 
     public static void endlessLoop(Sandbox sandbox) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import hearsay.simulations.jvm.thread.SimulationEscapeException;
 import hearsay.simulations.jvm.thread.Watchdog;
 import hearsay.tiers.ComputeOnly;
+import hearsay.tiers.Eventually;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,8 +15,13 @@ import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -104,6 +110,31 @@ class GuardsIT {
                     .isInstanceOf(SimulationEscapeException.class)
                     .hasMessageContaining("not part of the simulation");
         }
+    }
+
+    @Test
+    void waits_for_the_lock_of_a_real_thread_in_no_virtual_time() throws Exception {
+        var lock = new ReentrantLock();
+        var isAboutToLock = new Semaphore(0);
+        var run =
+                new FutureTask<>(
+                        () -> Sandbox.run("Escapes.realLock", List.of(lock, isAboutToLock)));
+        lock.lock();
+        try {
+            Thread.ofPlatform().start(run);
+            isAboutToLock.acquire();
+            Eventually.holds(() -> assertThat(run.isDone() || isPolling()).isTrue());
+        } finally {
+            lock.unlock();
+        }
+
+        assertThat(run.get()).isEqualTo(0L);
+    }
+
+    private static boolean isPolling() {
+        return Thread.getAllStackTraces().values().stream()
+                .flatMap(Stream::of)
+                .anyMatch(frame -> frame.getMethodName().equals("parkCarrier"));
     }
 
     @Test

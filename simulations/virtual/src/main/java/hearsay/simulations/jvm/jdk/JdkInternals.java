@@ -47,6 +47,9 @@ public final class JdkInternals {
             unsafe("putLong", void.class, Object.class, long.class, long.class);
     private static final MethodHandle PUT_REFERENCE =
             unsafe("putReference", void.class, Object.class, long.class, Object.class);
+    private static final MethodHandle GET_REFERENCE =
+            unsafe("getReferenceVolatile", Object.class, Object.class, long.class);
+    private static final MethodHandle PARK = unsafe("park", void.class, boolean.class, long.class);
 
     private JdkInternals() {}
 
@@ -122,6 +125,23 @@ public final class JdkInternals {
     public static void putReference(Object base, long offset, @Nullable Object value) {
         try {
             PUT_REFERENCE.invokeExact(base, offset, value);
+        } catch (Throwable e) {
+            throw unchecked(e);
+        }
+    }
+
+    public static @Nullable Object getReference(@Nullable Object base, long offset) {
+        try {
+            return (Object) GET_REFERENCE.invokeExact(base, offset);
+        } catch (Throwable e) {
+            throw unchecked(e);
+        }
+    }
+
+    /// Blocks the operating system's thread in real time, even if the caller is simulated.
+    public static void parkCarrier(long nanos) {
+        try {
+            PARK.invokeExact(false, nanos);
         } catch (Throwable e) {
             throw unchecked(e);
         }

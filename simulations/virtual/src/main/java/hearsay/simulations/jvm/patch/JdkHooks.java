@@ -8,6 +8,7 @@ import hearsay.simulations.jvm.rewrite.StaticState;
 import hearsay.simulations.jvm.thread.JdkState;
 import hearsay.simulations.jvm.thread.Monitors;
 import hearsay.simulations.jvm.thread.Scheduler;
+import hearsay.simulations.jvm.thread.SharedLocks;
 import hearsay.simulations.jvm.thread.SimulatedThread;
 import java.lang.invoke.MethodHandles;
 import java.lang.ref.Reference;
@@ -31,6 +32,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /// The methods that the patched JDK calls for simulated threads; [JdkPatches] says from where. Each
@@ -126,6 +128,17 @@ final class JdkHooks {
         var simulated = Scheduler.find((Thread) thread);
         if (simulated != null) simulated.unpark();
     }
+
+    static boolean tryLock(ReentrantLock lock) {
+        return SharedLocks.tryAcquire(lock);
+    }
+
+    static boolean tryLockInterruptibly(ReentrantLock lock) {
+        return !Thread.currentThread().isInterrupted() && SharedLocks.tryAcquire(lock);
+    }
+
+    /// Replaces a method whose lock the patch's condition has already taken.
+    static void onLocked() {}
 
     static ForkJoinPool commonPool(ForkJoinPool real) {
         return isRepeatable() ? Scheduler.current().process().commonPool() : real;

@@ -8,6 +8,7 @@ import hearsay.simulations.jvm.thread.CaughtAssertions;
 import hearsay.simulations.jvm.thread.JdkState;
 import hearsay.simulations.jvm.thread.Monitors;
 import hearsay.simulations.jvm.thread.Scheduler;
+import hearsay.simulations.jvm.thread.SharedLocks;
 import hearsay.simulations.jvm.thread.SimulatedThread;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,6 +36,7 @@ public final class JdkPatcher implements ClassFileTransformer {
                     Scheduler.class,
                     SimulatedThread.class,
                     Monitors.class,
+                    SharedLocks.class,
                     CaughtAssertions.class,
                     ApplicationLoader.class,
                     GeneratedClasses.class,

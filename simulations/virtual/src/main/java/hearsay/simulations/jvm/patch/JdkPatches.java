@@ -22,6 +22,7 @@ final class JdkPatches {
     private static final String INET_ADDRESS = "java/net/InetAddress";
     private static final String LOOKUP = "java/lang/invoke/MethodHandles$Lookup";
     private static final String CLASS_LOADER = "java/lang/ClassLoader";
+    private static final String LOCK = CONCURRENT + "locks/ReentrantLock";
     private static final String REPEATABLE = "isRepeatable";
 
     private static final List<Patch> THREADS =
@@ -47,6 +48,8 @@ final class JdkPatches {
                             "(Ljava/lang/Object;)V",
                             "unpark",
                             Subject.ARGUMENT),
+                    instead(LOCK, "lock(", "onLocked").when("tryLock"),
+                    instead(LOCK, "lockInterruptibly(", "onLocked").when("tryLockInterruptibly"),
                     field(CONCURRENT + "ForkJoinPool", "common", "commonPool"),
                     field(CONCURRENT + "ForkJoinTask", "common", "commonPool"),
                     field(CONCURRENT + "CompletableFuture", "ASYNC_POOL", "commonPool"),

@@ -100,6 +100,11 @@ public final class Scheduler {
         return active != null && !isSimulated() && !isSimulationThread();
     }
 
+    static boolean isPartOfSimulation(Thread thread) {
+        var scheduler = active;
+        return isSimulated(thread) || (scheduler != null && scheduler.simulationThread == thread);
+    }
+
     private static boolean isSimulationThread() {
         var scheduler = active;
         return scheduler != null && scheduler.simulationThread == Thread.currentThread();
