@@ -84,7 +84,7 @@ class StepsAndCopiesIT {
                     """
                     7001 | 1 | 64 | any of 10.0.0.3:7003, 10.0.0.4:7004 | { crash = 7000 }, { expect = votes, with { candidate = 7003 } }
                     7001 | 1 | 64 | any of 10.0.0.1:7001, 10.0.0.2:7002 | { crash = 7001 }, { expect = elected }
-                    7000 | 0 | 64 | '7000' may be any of  | { crash = 7000 }, { expect = elected, node = 7003 }
+                    7000 | 0 | 64 | may be any of         | { crash = 7000 }, { expect = elected, node = 7003 }
                     7001 | 1 | 0  | 7000 is 10.0.0.1:7001 | { send = 7000, command = "GET a", reply = "MOVED*:7002" }
                     7001 | 1 | 0  | All steps passed      | { crash = 7003 }, { expect = elected, node = 7006 }
                     7001 | 1 | 0  | All steps passed      | { crash = "10.0.0.1:7001" }, { expect = elected, node = 7004 }

@@ -246,7 +246,8 @@ class ReviewCommandIT {
         assertThat(review(THREE_MACHINES + "valkey_version:9.0.1").out())
                 .startsWith("The layout survives any one failure")
                 .contains("as valkey-9.0");
-        assertThat(review(THREE_MACHINES, "--ok-to-stop", "10.0.0.2").exitCode()).isZero();
+        assertThat(review(THREE_MACHINES, "--ok-to-stop", "10.0.0.2").out())
+                .contains("whether replication works on 10.0.0.3:6379");
         assertThat(review(THREE_MACHINES, "--ok-to-stop", "10.0.0.1").out())
                 .contains("SENTINEL FAILOVER shop");
         assertThat(review(THREE_MACHINES, "--plan", "restart").out())

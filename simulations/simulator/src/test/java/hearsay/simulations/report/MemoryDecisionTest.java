@@ -79,7 +79,7 @@ class MemoryDecisionTest {
                 new SecondRun(fix, ScenarioRun.of(scenario, 1), ScenarioRun.of(fix.scenario(), 1));
 
         assertThat(String.join("\n", second.sentences()))
-                .contains("Memory peaks")
+                .contains("memory peaks")
                 .doesNotContain("Assumed");
     }
 

@@ -64,7 +64,7 @@ class SecondRunsIT {
     @Test
     void unstated_fragmentation_is_tried_where_the_limit_turns() {
         assertThat(advice(run(CACHE.formatted("size = 10gb"))))
-                .contains("fragmentation=1.21", "would be killed");
+                .contains("fragmentation=1.21", "ran out of memory");
         assertThat(advice(run(CACHE.formatted("size = 10gb, fragmentation = 1")))).isEmpty();
         assertThat(advice(run(CACHE.formatted("size = 3gb")))).isEmpty();
     }

@@ -7,6 +7,7 @@ import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -58,9 +59,18 @@ class SweepTest {
                     t=1s,5s            |                | settles = ${t}
                     node-timeout=1s,5s | t=3s           | world.node-timeout = ${t}
                     appendonly=no,yes  |                | seed = 1
+                    t=1s,5s            |                | world { masters = 1, sentinels { count = 3, down-after = ${t} } }, faults = [{ at = 1s, send = 26379, command = "SENTINEL SET mymaster quorum 1" }]
                     min-replicas-to-write=0,1 |         | world.redis-conf.min-slaves-to-write = 0
                     """)
     void value_that_reaches_the_run_is_accepted(String axis, String fixed, String text) {
         assertThat(variants(text, axis, fixed)).hasSameSizeAs(axis.split(","));
+    }
+
+    @Test
+    void value_that_a_later_command_replaces_is_refused() {
+        String text = "faults = [{ at = 1s, send = 7000, command = CONFIG SET appendonly no }]";
+
+        assertThatThrownBy(() -> variants(text, "appendonly=no,yes", null))
+                .hasMessageContaining("sets appendonly, which would replace the swept value");
     }
 }

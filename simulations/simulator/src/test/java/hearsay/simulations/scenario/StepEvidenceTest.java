@@ -192,7 +192,7 @@ class StepEvidenceTest {
             quoteCharacter = '`',
             textBlock =
                     """
-                    any one node of 'it'  | { delay = "7000, 7001", by = 1ms }, { expect = ping, from = it }
+                    any one node of 'it'  | { delay = "7000, 7001", latency = 1ms }, { expect = ping, from = it }
                     later than 'within'   | { pause = 7000, for = 500ms }, { send = 7000, command = PING, within = 100ms }
                     has not exited yet    | { pause = 7003 }, { send = 7000, command = "SET b 1" }, { send = 7000, command = SHUTDOWN }
                     is now another node   | { send = master of slot 0, client = a, command = PING }, { failover = 7003 }, { wait = 1s }, { send = master of slot 0, client = a, command = PING }

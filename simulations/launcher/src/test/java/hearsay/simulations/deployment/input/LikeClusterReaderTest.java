@@ -189,15 +189,14 @@ class LikeClusterReaderTest {
                 "sentinel monitor m 10.0.0.1 6379 1\nsentinel known-replica m 10.0.0.2 6379\nsentinel known-sentinel m 10.0.0.2 26379 "
                         + REPLICA_ID);
 
-        var world =
-                loadScenario(
-                                "like = sentinel.conf, replicas = 4, sentinels { count = 5, down-after = 7s }")
-                        .world();
+        var world = loadScenario("like = sentinel.conf, sentinels.down-after = 7s").world();
 
         assertThat(world.replicas()).isEqualTo(1);
         assertThat(world.sentinelPlan().sentinels()).isEqualTo(2);
         assertThat(world.sentinelPlan().quorum()).isEqualTo(1);
         assertThat(world.sentinelPlan().downAfter()).hasSeconds(7);
+        assertThatThrownBy(() -> loadScenario("like = sentinel.conf, sentinels.count = 5"))
+                .hasMessageContaining("the number of Sentinels is that of your deployment, 2");
     }
 
     private TargetSelector targetOf(String name) throws IOException {
@@ -218,9 +217,9 @@ class LikeClusterReaderTest {
 
         write("nodes.txt", NODES.replace("10.0.0.3:6379", "10.0.0.3:7000"));
 
-        assertThat(targetOf("10.0.0.3"))
-                .isEqualTo(targetOf("7000"))
-                .isEqualTo(new TargetSelector.Port(7000));
+        assertThat(targetOf("10.0.0.3")).isEqualTo(new TargetSelector.Port(7000));
+        assertThatThrownBy(() -> targetOf("7000"))
+                .hasMessageContaining("may be any of 10.0.0.3:7000, 10.0.0.1:6379");
         assertThat(loadScenario("like = nodes.txt").world().observedNodes().getFirst().isMaster())
                 .isFalse();
     }

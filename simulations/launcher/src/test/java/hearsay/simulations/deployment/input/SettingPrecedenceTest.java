@@ -74,7 +74,7 @@ class SettingPrecedenceTest {
 
     @Test
     void a_parameter_of_a_built_in_scenario_follows_the_copy() throws IOException {
-        var scenario = load("kill-master", NODES + "cluster-node-timeout 7000", Map.of());
+        var scenario = load("kill-and-restart", NODES + "cluster-node-timeout 7000", Map.of());
 
         assertThat(scenario.parameters()).containsEntry("timeout", "7s");
     }
