@@ -115,6 +115,11 @@ public final class FaultScheduler {
         return RandomGeneratorFactory.of("L64X128MixRandom").create(hash);
     }
 
+    /// Lets no further scheduled fault begin, although the scenario's time goes on.
+    public void cancelTriggers() {
+        triggers.cancel();
+    }
+
     /// Ends the scenario's time, after which no fault begins. Active faults stay until they expire,
     /// and procedures go on.
     public void stopInjecting() {
@@ -239,6 +244,11 @@ public final class FaultScheduler {
     /// `Long.MAX_VALUE` if only the final healing ends it.
     public long endNanosOf(Attempt attempt) {
         return endTimes.getOrDefault(attempt.injection(), Long.MAX_VALUE);
+    }
+
+    /// Returns whether a fault is active that will end by its duration.
+    public boolean hasExpiringFault() {
+        return endTimes.values().stream().anyMatch(nanos -> nanos > testbed.nanos());
     }
 
     /// Returns the time at which the scenario ended, or else the current time.
