@@ -23,6 +23,15 @@ record Answer(int exitCode, JSONObject json, String text, List<Rung> limits) {
         return json.getString("hash");
     }
 
+    /// Returns the time in seconds at which the window ended.
+    double windowEnd() {
+        return json.getJSONObject("service").getLong("untilNanos") / 1e9;
+    }
+
+    boolean endsInOutage() {
+        return result().getBoolean("endsInOutage");
+    }
+
     Map<String, Object> metrics() {
         return new TreeMap<>(json.getJSONObject("figures").toMap());
     }

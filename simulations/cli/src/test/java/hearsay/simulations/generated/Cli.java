@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.simulations.JsonResult;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Runs `hearsay` commands on drafts, in this JVM and in one directory.
@@ -15,6 +17,7 @@ final class Cli {
     static final String SECOND_RUNS = "--second-runs";
 
     private static final int USAGE_ERROR = 64;
+    private static final int SENT_COLUMN = 5;
 
     /// Hearsay has refused a scenario as invalid.
     static final class RefusedException extends RuntimeException {
@@ -60,11 +63,30 @@ final class Cli {
                 draft,
                 answer,
                 TextFiles.read(saved.resolve("history.txt")).stream().map(Call::parse).toList(),
+                readLastSent(saved.resolve("requests.csv")),
                 TextFiles.read(saved.resolve("events.jsonl")).stream().map(Event::parse).toList(),
                 String.join("\n", TextFiles.read(saved.resolve("story.conf"))));
     }
 
-    Answer ask(Draft draft, List<Rung> limits, String... options) {
+    private static Map<String, Double> readLastSent(Path requests) {
+        return TextFiles.read(requests).stream()
+                .skip(1)
+                .map(line -> line.split(",", -1))
+                .filter(cells -> !cells[SENT_COLUMN].isEmpty())
+                .collect(
+                        Collectors.toMap(
+                                cells -> "c" + cells[0],
+                                cells -> Long.parseLong(cells[SENT_COLUMN]) / 1e9,
+                                Math::max));
+    }
+
+    /// Leaves out the limits on the availability where they would keep a run from ending early.
+    Answer ask(Draft draft, List<Rung> wanted, String... options) {
+        boolean endsEarly = draft.has("^ends-when-healthy");
+        List<Rung> limits =
+                wanted.stream()
+                        .filter(limit -> !(endsEarly && limit.metric().equals("availability")))
+                        .toList();
         var quoted = limits.stream().map(limit -> "\"" + limit + "\"").toList();
         JsonResult result = execute(draft + "\nlimits = " + quoted, options);
         if (result.exitCode() >= USAGE_ERROR) throw toException(result);

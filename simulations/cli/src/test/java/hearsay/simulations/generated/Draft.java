@@ -72,6 +72,10 @@ record Draft(long seed, List<String> entries) {
         return seconds("lasts", 60);
     }
 
+    boolean hasOperation() {
+        return has("^fault.* (rolling-restart|rolling-update|drain|reshard) =");
+    }
+
     boolean mayEndEarly() {
         return has("^(steps|ends-when-healthy)");
     }

@@ -5,6 +5,9 @@ import java.util.List;
 
 /// Repeats a scenario with clients that stop at the same time, while its faults go on. The moment
 /// of the final healing must change nothing that the clients got.
+///
+/// A run that has gone on after `lasts` is compared with one whose clients go on too. An outage that
+/// cannot end must not end there.
 final class LaterHealing {
     private static final int EXTRA_SECONDS = 30;
     private static final List<String> CLIENT_METRICS =
@@ -22,16 +25,18 @@ final class LaterHealing {
     static void check(Run run, Cli cli, Findings findings) {
         Draft draft = run.draft();
         if (draft.mayEndEarly()) return;
+        if (run.hasOvertime()) {
+            checkEndlessOutage(run, cli, findings);
+            return;
+        }
         Answer later = cli.ask(withLaterEnd(draft), List.of());
         // An event after the first run's end has triggered a fault that only the second one has.
         if (draft.has("^fault = on =") && countInjections(later) > countInjections(run.answer()))
             return;
         List<String> metrics = new ArrayList<>(CLIENT_METRICS);
-        // An operation that the healing cut short has done less harm, and a world that never comes
-        // to rest goes on losing writes. The answer says both.
+        // A world that never comes to rest goes on losing writes, and the answer says so.
         // Packet loss that goes on can cause a failover at any later time.
         if (!draft.has("^fault.* loss = (?!.*for =)")
-                && !run.answer().text().contains("incomplete-operation")
                 && run.answer().violatedInvariants().stream().noneMatch(Safety.EVENTUAL::contains))
             metrics.add(LossRecount.LOST);
         for (String metric : metrics)
@@ -39,6 +44,15 @@ final class LaterHealing {
                     metric + " with a later healing",
                     later.figure(metric),
                     run.answer().figure(metric));
+    }
+
+    private static void checkEndlessOutage(Run run, Cli cli, Findings findings) {
+        Draft draft = run.draft();
+        // Further faults could end the outage.
+        if (!run.answer().endsInOutage() || draft.has("^fault = (on|every|from) =")) return;
+        String lasts = "lasts = " + ((int) run.end() + EXTRA_SECONDS) + "s";
+        Answer longer = cli.ask(draft.with(lasts), List.of());
+        findings.requireEqual("endless outage in a longer run", true, longer.endsInOutage());
     }
 
     private static long countInjections(Answer answer) {

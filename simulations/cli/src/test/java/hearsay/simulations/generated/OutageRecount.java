@@ -31,6 +31,8 @@ final class OutageRecount {
     static void check(Run run, Findings findings) {
         checkFailures(run.answer(), run, run.requests(), run.end(), findings);
         findings.checkLimits(run.answer(), Range.atLeast("outage", absentMillis(run)));
+        if (run.answer().endsInOutage() && isServedAfterWindow(run))
+            findings.report("endless outage that ended", "every key was written after the window");
         if (endsUnserved(run)) findings.addEstimate(Range.atLeast("outage", POSITIVE_INFINITY));
         // A served write has still failed if its WAIT does not confirm it.
         if (run.draft().has("wait.replicas")) return;
@@ -76,13 +78,27 @@ final class OutageRecount {
 
     /// Returns whether the last two writes to some key had not succeeded by the end.
     private static boolean endsUnserved(Run run) {
-        double end = run.end();
+        double end = run.healed();
         return writesByKey(run.requests()).stream()
                 .filter(writes -> writes.size() > 1)
                 .anyMatch(writes ->
                         writes.reversed().stream()
                                 .limit(2)
                                 .noneMatch(write -> write.isServed() && write.end() <= end));
+    }
+
+    /// Returns whether the last write to each key was a probe that succeeded, if the keys cover all
+    /// shards.
+    private static boolean isServedAfterWindow(Run run) {
+        var keys = writesByKey(run.requests());
+        return keys.size() >= 6
+                && !run.draft().has("slots|wait.replicas|capacity")
+                && keys.stream()
+                        .map(List::getLast)
+                        .allMatch(last ->
+                                last.isOk()
+                                        && last.start() > run.end()
+                                        && !isOnDeposedMaster(last, run));
     }
 
     /// Returns the longest time between successful writes to a key, if the keys cover all shards.
@@ -148,7 +164,6 @@ final class OutageRecount {
             Run run, List<Call> requests, double lastStart, List<Call> witnesses) {
         // A fault on the names of keys leaves the other keys of their slots served.
         if (run.draft().has(", key =")) return 0;
-        double end = run.end();
         double longest = 0;
         Predicate<Call> isMoved = isInMovedSlot(run.draft());
         for (List<Call> writes : writesByKey(requests)) {
@@ -167,9 +182,7 @@ final class OutageRecount {
             double first = -1;
             double previous = -1;
             for (Call write : writes) {
-                if (write.start() > end
-                        || (write.isServed() && write.end() - write.start() < SERVED_SECONDS))
-                    continue;
+                if (write.isServed() && write.end() - write.start() < SERVED_SECONDS) continue;
                 if (write.start() - previous > MAX_GAP_SECONDS
                         || !successes.subSet(previous, write.start()).isEmpty())
                     first = write.start();

@@ -63,18 +63,17 @@ final class ReferenceRun {
     }
 
     private static void compare(Draft draft, Answer answer, Cli cli, Findings findings) {
+        double end = Math.max(draft.lasts(), answer.windowEnd());
+        // In a window that an operation has extended, only the reference has further faults.
+        if (end > draft.lasts() && draft.has("^fault = (on|every|from) =")) return;
         Draft longer =
-                draft.with("lasts = " + (draft.lasts() + EXTRA_SECONDS) + "s")
-                        .with(
-                                "workload.until = "
-                                        + draft.seconds("workload.until", draft.lasts())
-                                        + "s")
+                draft.with("lasts = " + (end + EXTRA_SECONDS) + "s")
+                        .with("workload.until = " + draft.seconds("workload.until", end) + "s")
                         .with("workload.arrivals = independent")
                         .with("settles = 3s")
                         .with("invariants.linearizable = off")
                         .with(PROBE);
         Run reference = cli.record(longer, List.of());
-        double end = draft.lasts();
         String probeKeys = draft.has("workload.kind = sets") ? "set-2:" : "set:";
         var probes =
                 reference.requests().stream()

@@ -11,7 +11,7 @@ final class RequestRecount {
     private RequestRecount() {}
 
     static void check(Run run, Findings findings) {
-        List<Call> requests = run.requests();
+        List<Call> requests = run.windowRequests();
         // After an early end, the history does not show which requests were still due.
         if (requests.isEmpty() || run.draft().mayEndEarly()) return;
         Answer answer = run.answer();
@@ -110,12 +110,12 @@ final class RequestRecount {
     private static Range count(String metric, Run run, Predicate<Call> counts) {
         double end = run.end();
         long certain =
-                run.requests().stream()
+                run.windowRequests().stream()
                         .filter(counts)
                         .filter(call -> call.end() <= end || Double.isInfinite(call.end()))
                         .count();
         long possible =
-                run.requests().stream().filter(counts.or(call -> call.end() > end)).count()
+                run.windowRequests().stream().filter(counts.or(call -> call.end() > end)).count()
                         + run.calls().stream()
                                 .filter(call ->
                                         call.command().equals("WAIT")

@@ -1,24 +1,55 @@
 package hearsay.simulations.generated;
 
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /// An answer with the files that `--out` has saved.
-record Run(Draft draft, Answer answer, List<Call> calls, List<Event> log, String savedScenario) {
+///
+/// @param lastSent the time at which each client sent its last request of the window
+record Run(
+        Draft draft,
+        Answer answer,
+        List<Call> calls,
+        Map<String, Double> lastSent,
+        List<Event> log,
+        String savedScenario) {
 
     static final String EXITS = "crash|power-cut|ended|gave-up";
+
+    private static final double ROUNDING_SECONDS = 1e-6;
 
     /// Returns the time of the final healing.
     double healed() {
         return answer.json().getJSONObject("service").getLong("healedNanos") / 1e9;
     }
 
-    /// Returns the time at which the clients stopped sending.
+    /// Returns the time at which the window ended.
     double end() {
-        if (!draft.mayEndEarly()) return draft.lasts();
-        return requests().stream().mapToDouble(Call::start).max().orElse(0);
+        return draft.mayEndEarly() || draft.hasOperation() ? answer.windowEnd() : draft.lasts();
     }
 
+    /// Returns the requests without the probes. A client that waits for its replies may send those
+    /// of the window late.
+    List<Call> windowRequests() {
+        double end = end();
+        boolean mayLag = !draft.hasIndependentArrivals() || draft.has("^load");
+        return requests().stream()
+                .filter(call ->
+                        call.start() <= end
+                                || (mayLag
+                                        && call.start()
+                                                <= lastSent.getOrDefault(call.client(), 0.0)
+                                                        + ROUNDING_SECONDS))
+                .toList();
+    }
+
+    /// Returns whether the clients went on after `lasts`.
+    boolean hasOvertime() {
+        return end() > draft.lasts() || windowRequests().size() < requests().size();
+    }
+
+    /// Returns the requests of the window, and the probes that followed it.
     List<Call> requests() {
         return calls.stream().filter(Call::isRequest).toList();
     }

@@ -48,7 +48,7 @@ final class TriggerRecount {
         double delay = fault.hasPath("after") ? Draft.parseSeconds(fault.getString("after")) : 0;
         // The manual has two names for the start of a process.
         return run.events(word.matches("(re)?start") ? "start|restart" : word).stream()
-                .filter(event -> event.time() + delay < run.end() - 0.001)
+                .filter(event -> event.time() + delay < run.draft().lasts() - 0.001)
                 .skip(fault.hasPath("nth") ? fault.getInt("nth") - 1 : 0)
                 .limit(fault.hasPath("times") ? fault.getInt("times") : 1)
                 .count();

@@ -130,8 +130,8 @@ final class Variations {
                         "--sweep",
                         "lasts=%ds,%ds".formatted((int) draft.lasts(), (int) draft.lasts() + 1));
         JSONObject first = Answer.objects(sweep.json(), "points").getFirst();
-        var setting = new Answer(sweep.exitCode(), first, sweep.text(), limits);
-        for (Rung limit : limits)
+        var setting = new Answer(sweep.exitCode(), first, sweep.text(), sweep.limits());
+        for (Rung limit : sweep.limits())
             findings.requireEqual(
                     "a sweep's limit on " + limit.metric(),
                     run.answer().outcomeOf(limit),

@@ -57,6 +57,7 @@ final class RealClients implements AutoCloseable {
                         group.access().applyTo(ConnectionSettings.DEFAULT));
         hasNoWorkloads = scenario.workloads().isEmpty();
         workloadRunner = new WorkloadRunner(scenario.workloads(), environment, rng::split, history);
+        workloadRunner.stayAfter(scenario.duration());
     }
 
     private static ClientEnvironment.@Nullable Sentinels sentinelsOf(WorldPlan plan) {
@@ -90,18 +91,14 @@ final class RealClients implements AutoCloseable {
 
     /// Starts the workloads. Their times are relative to this call.
     void begin() throws InterruptedException {
-        if (hasNoWorkloads) return;
-        callOnLoop(() -> {
-            workloadRunner.begin();
-            return true;
-        });
+        apply(WorkloadRunner::begin);
     }
 
-    /// See [WorkloadRunner#finish].
-    void finish() throws InterruptedException {
+    /// Applies an action to the workloads on their event loop, and waits for it.
+    void apply(Consumer<WorkloadRunner> action) throws InterruptedException {
         if (hasNoWorkloads) return;
         callOnLoop(() -> {
-            workloadRunner.finish();
+            action.accept(workloadRunner);
             return true;
         });
     }
@@ -118,11 +115,7 @@ final class RealClients implements AutoCloseable {
 
     /// Stops the clients now. Operations in flight are recorded as unanswered.
     void stop() throws InterruptedException {
-        if (hasNoWorkloads) return;
-        callOnLoop(() -> {
-            workloadRunner.stop();
-            return true;
-        });
+        apply(WorkloadRunner::stop);
     }
 
     /// Reads back every key and records the reads in the history.

@@ -33,15 +33,19 @@ import hearsay.simulations.scenario.Drain;
 import hearsay.simulations.scenario.EarlyEnd;
 import hearsay.simulations.scenario.FaultEffects;
 import hearsay.simulations.scenario.OperationResult;
+import hearsay.simulations.scenario.Overtime;
 import hearsay.simulations.scenario.RunCoverageCheck;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.SettleTime;
+import hearsay.simulations.scenario.WindowExtension;
 import hearsay.simulations.shard.ServiceHistory;
+import hearsay.simulations.shard.ShardHistory;
 import hearsay.simulations.status.Observer;
 import hearsay.simulations.step.StepReport;
 import hearsay.simulations.step.StepRunner;
 import hearsay.simulations.traffic.Traffic;
+import hearsay.simulations.workload.WorkloadRunner;
 import hearsay.simulations.world.SettingDoubts;
 import java.io.IOException;
 import java.time.Duration;
@@ -52,6 +56,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator.SplittableGenerator;
 import java.util.random.RandomGeneratorFactory;
 import java.util.stream.IntStream;
@@ -189,8 +194,14 @@ public final class RealScenarioRun {
                     scenario.hasSteps()
                             ? Ending.DUE
                             : runFaults(testbed, logs, probe, earlyEnd, poller, clients);
-            if (ending != Ending.INTERRUPTED)
-                drain(ending == Ending.HEALTHY, testbed, scheduler, clients, logs, faults);
+            long stuckNanos = ShardHistory.OPEN;
+            if (ending != Ending.INTERRUPTED) {
+                Supplier<List<EventLogEntry>> entries = () -> logs.mergeWith(faults).entries();
+                finishWindow(testbed, scheduler, clients, logs, entries);
+                if (ending == Ending.DUE && !scenario.workloads().isEmpty())
+                    stuckNanos = followOutages(testbed, scheduler, clients, logs, entries);
+                drain(ending == Ending.HEALTHY, testbed, scheduler, clients, logs, entries);
+            }
             scheduler.heal();
             long healedNanos = elapsedNanos();
             finishProcedures(testbed, healedNanos);
@@ -208,7 +219,12 @@ public final class RealScenarioRun {
             if (scenario.readsReplicas()) findings = compareReplicas(testbed).addTo(findings);
             var service =
                     ServiceHistory.of(
-                            eventLog.entries(), history, scenario.world(), scheduler, List.of());
+                            eventLog.entries(),
+                            history,
+                            scenario.world(),
+                            scheduler,
+                            List.of(),
+                            stuckNanos);
             var faultCheck = new FaultEffects(scenario, scheduler, eventLog.entries());
             var coverage = new RunCoverageCheck(scenario, history, findings, faultCheck);
             List<Doubt> doubts = new ArrayList<>(coverage.findGaps());
@@ -320,26 +336,56 @@ public final class RealScenarioRun {
         return comparison;
     }
 
+    /// Ends the window as soon as no operation goes on.
+    private void finishWindow(
+            ScenarioProcesses testbed,
+            FaultScheduler scheduler,
+            RealClients clients,
+            ProcessLogs logs,
+            Supplier<List<EventLogEntry>> entries)
+            throws InterruptedException {
+        var extension = new WindowExtension(scenario, scheduler, entries);
+        if (extension.goesOn(elapsedNanos())) {
+            scheduler.cancelTriggers();
+            clients.apply(WorkloadRunner::extendWindow);
+            while (extension.goesOn(elapsedNanos())) step(testbed, logs);
+        }
+        scheduler.stopInjecting();
+        clients.apply(WorkloadRunner::endWindow);
+    }
+
+    /// Returns [Overtime#stuckNanos].
+    private long followOutages(
+            ScenarioProcesses testbed,
+            FaultScheduler scheduler,
+            RealClients clients,
+            ProcessLogs logs,
+            Supplier<List<EventLogEntry>> entries)
+            throws InterruptedException {
+        var overtime = new Overtime(scenario, scheduler, history.requests(), entries, List.of());
+        while (true) {
+            clients.apply(workloads -> overtime.watchClients(workloads, elapsedNanos()));
+            if (!overtime.goesOn(elapsedNanos())) return overtime.stuckNanos();
+            step(testbed, logs);
+        }
+    }
+
     private void drain(
             boolean isHealthy,
             ScenarioProcesses testbed,
             FaultScheduler scheduler,
             RealClients clients,
             ProcessLogs logs,
-            EventLog faults)
+            Supplier<List<EventLogEntry>> entries)
             throws InterruptedException {
-        scheduler.stopInjecting();
-        clients.finish();
+        clients.apply(WorkloadRunner::finish);
         var drain =
                 new Drain(
                         scenario,
                         scheduler,
                         () ->
                                 ServiceHistory.shardsOf(
-                                        logs.mergeWith(faults).entries(),
-                                        scenario.world(),
-                                        scheduler,
-                                        List.of()));
+                                        entries.get(), scenario.world(), scheduler, List.of()));
         while (clients.isBusy() && drain.allowsRequests(elapsedNanos())) step(testbed, logs);
         clients.stop();
         while (!isHealthy && drain.keepsFaults(elapsedNanos())) step(testbed, logs);

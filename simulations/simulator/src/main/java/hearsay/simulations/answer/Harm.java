@@ -4,9 +4,8 @@ import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Unit;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
@@ -15,6 +14,15 @@ import java.util.stream.Stream;
 /// @param clause says what happened, and starts in lower case
 /// @param size orders the harms of one kind
 public record Harm(Kind kind, String clause, double size) {
+
+    /// Any failover loses the few writes that were on their way, or not, depending on its moment.
+    public static final int MIN_CLEAR_LOSS = 10;
+
+    /// The most serious first. A slight loss ranks below all other serious harm.
+    private static final Comparator<Harm> BY_SEVERITY =
+            Comparator.<Harm, Boolean>comparing(harm -> !harm.kind.isSerious())
+                    .thenComparing(Harm::isSlight)
+                    .thenComparing(Harm::kind);
 
     /// The kinds, the most serious first.
     public enum Kind {
@@ -51,6 +59,18 @@ public record Harm(Kind kind, String clause, double size) {
         }
     }
 
+    public boolean isSlight() {
+        return (kind == Kind.LOST_WRITES || kind == Kind.UNSAVED_WRITES) && size < MIN_CLEAR_LOSS;
+    }
+
+    /// Returns whether two runs have had the same harm, whatever its size. The kind `OTHER` stands
+    /// for several.
+    public boolean isLike(Harm other) {
+        return kind == Kind.OTHER ? equals(other) : kind == other.kind;
+    }
+
+    /// Returns all harm of a run, the most serious first.
+    ///
     /// @param isLossPending whether the writes were lost only when the final healing restarted
     ///   their master
     static List<Harm> of(
@@ -72,12 +92,11 @@ public record Harm(Kind kind, String clause, double size) {
             if (!guarantee.isSatisfied())
                 harms.add(Kind.BROKEN_GUARANTEE.of(uncapitalize(guarantee.violation())));
         mechanisms.forEach(mechanism -> harms.add(ofMechanism(mechanism.kind())));
-        return worstOfEachKind(harms.stream());
+        return worstOfEach(harms.stream());
     }
 
     private static List<Harm> ofClients(OptionalDouble lostWrites, boolean endsInOutage) {
         List<Harm> harms = new ArrayList<>();
-        // Only a longer run can tell whether it would end later.
         if (endsInOutage) harms.add(Kind.ENDLESS_OUTAGE.of("an outage lasts until the end"));
         double lost = lostWrites.orElse(0);
         if (lost > 0)
@@ -119,14 +138,13 @@ public record Harm(Kind kind, String clause, double size) {
         };
     }
 
-    static List<Harm> worstOfEachKind(Stream<Harm> harms) {
-        Map<Kind, Harm> worst = new EnumMap<>(Kind.class);
-        harms.forEach(harm ->
-                worst.merge(
-                        harm.kind, harm, (first, next) -> next.size > first.size ? next : first));
-        // Beside serious harm, such a mechanism is only its cause.
-        if (worst.size() > 1) worst.remove(Kind.OTHER);
-        return List.copyOf(worst.values());
+    /// Keeps the largest of the harms that are alike, and ranks them.
+    static List<Harm> worstOfEach(Stream<Harm> harms) {
+        List<Harm> worst = new ArrayList<>();
+        for (Harm harm : harms.sorted(Comparator.comparingDouble(Harm::size).reversed()).toList())
+            if (worst.stream().noneMatch(harm::isLike)) worst.add(harm);
+        worst.sort(BY_SEVERITY);
+        return worst;
     }
 
     public static String join(List<String> clauses) {

@@ -9,14 +9,16 @@ public final class Harms {
 
     /// Returns the worst harm of each kind, the most serious first.
     public static List<Harm> worstIn(List<RunSummary> runs) {
-        return Harm.worstOfEachKind(runs.stream().flatMap(run -> run.harms().stream()));
+        List<Harm> all = Harm.worstOfEach(runs.stream().flatMap(run -> run.harms().stream()));
+        List<Harm> serious = all.stream().filter(harm -> harm.kind().isSerious()).toList();
+        // Beside greater harm, a mechanism is only its cause.
+        boolean namesMechanism = serious.stream().allMatch(Harm::isSlight);
+        return all.stream().limit(serious.size() + (namesMechanism ? 1 : 0)).toList();
     }
 
-    /// Counts the runs with harm of this one's kind.
+    /// Counts the runs with harm like this.
     public static long count(Harm harm, List<RunSummary> runs) {
-        return runs.stream()
-                .filter(run -> run.harms().stream().anyMatch(own -> own.kind() == harm.kind()))
-                .count();
+        return runs.stream().filter(run -> run.harms().stream().anyMatch(harm::isLike)).count();
     }
 
     public static double largestSize(Harm.Kind kind, List<RunSummary> runs) {

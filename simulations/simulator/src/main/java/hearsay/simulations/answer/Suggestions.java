@@ -37,7 +37,7 @@ final class Suggestions {
         all.suggestAgainstBacklog();
         if (MetricId.LOST_WRITES.find(result.metrics()).orElse(0) > 0) all.suggestAgainstLoss();
         new ConnectionFindings(result).settingsToTry(outages).forEach(all::add);
-        all.suggestFasterFailover();
+        all.suggestFasterFailover(mechanisms);
         return List.copyOf(all.found);
     }
 
@@ -109,7 +109,7 @@ final class Suggestions {
                             .pricedBy("choose-min-replicas"));
     }
 
-    private void suggestFasterFailover() {
+    private void suggestFasterFailover(List<Mechanism> mechanisms) {
         if (world.isStandalone() || world.managed().isPresent()) return;
         List<Failover> failovers = result.shards().failovers();
         if (result.shards().findMissedFailover().isPresent()) {
@@ -117,9 +117,13 @@ final class Suggestions {
             if (world.isCluster() && world.masters() < 3) add("world.masters=3");
         }
         Duration timeout = world.detectionTimeout();
-        if (failovers.stream().anyMatch(Failover::isNeedless))
+        // A master that stalls has its own remedy, and a shorter timeout would replace it sooner.
+        boolean hasStalled =
+                mechanisms.stream().anyMatch(each -> each.kind() == Mechanism.Kind.STALL_FAILOVER);
+        if (!hasStalled && failovers.stream().anyMatch(Failover::isNeedless))
             suggestTimeout(timeout.multipliedBy(4));
-        if (failovers.stream().anyMatch(each -> each.cause().callsForFailover())
+        if ((!hasStalled || !result.scenario().criteria().limits().isEmpty())
+                && failovers.stream().anyMatch(each -> each.cause().callsForFailover())
                 && timeout.compareTo(MIN_TIMEOUT) > 0)
             suggestTimeout(
                     Collections.max(List.of(timeout.dividedBy(3).withNanos(0), MIN_TIMEOUT)));

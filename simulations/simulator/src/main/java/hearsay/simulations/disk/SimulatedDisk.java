@@ -36,7 +36,6 @@ public final class SimulatedDisk implements Disk {
     private long longestSyncNanos;
     private long capacityBytes = Long.MAX_VALUE;
     private boolean nextSyncFails;
-    private boolean wasSlowedDown;
     private @Nullable SystemCall currentCall;
     private int powerCutCount;
 
@@ -111,11 +110,6 @@ public final class SimulatedDisk implements Disk {
     /// Applies the given speed to all further syncs and writes.
     public void slowDown(DiskSpeed slowSpeed) {
         speed = slowSpeed;
-        wasSlowedDown = true;
-    }
-
-    public boolean wasSlowedDown() {
-        return wasSlowedDown;
     }
 
     /// Restores the normal speed.

@@ -110,7 +110,9 @@ record Comparison(
         List<RunSummary> summaries = summariesOf(after);
         List<String> clauses = new ArrayList<>();
         for (Harm harm : Harms.worstIn(summaries))
-            if (isClear(harm) && Harms.count(harm, first.summaries()) == 0)
+            if (harm.kind().isSerious()
+                    && !harm.isSlight()
+                    && Harms.count(harm, first.summaries()) == 0)
                 clauses.add(
                         Harms.describeWorst(harm, summaries) + share(Harms.count(harm, summaries)));
         after.stream()
@@ -118,49 +120,6 @@ record Comparison(
                 .distinct()
                 .filter(invariant -> !first.verdict().violated().contains(invariant))
                 .forEach(invariant -> clauses.add(invariant + " is violated"));
-        return clauses;
-    }
-
-    /// Any failover loses the few writes that were on their way, or not, depending on its moment.
-    private static boolean isClear(Harm harm) {
-        return harm.kind().isSerious()
-                && (harm.kind() != Harm.Kind.LOST_WRITES
-                        || harm.size() >= new Symptom.Amount(MetricId.LOST_WRITES).resolution());
-    }
-
-    /// Describes the serious harms that the change avoids, apart from those that [#amounts] has.
-    List<String> avoidedDamage() {
-        return Harms.worstIn(summariesOf(before)).stream()
-                .filter(harm -> harm.kind() != Harm.Kind.LOST_WRITES && harm.kind().isSerious())
-                .filter(harm -> Harms.count(harm, summariesOf(after)) == 0)
-                .map(harm -> "it does not happen that " + harm.clause())
-                .toList();
-    }
-
-    /// Describes the operations, such as a reshard, that only the changed runs leave unfinished.
-    List<String> unfinishedOperations() {
-        if (first.verdict().incompleteOperation().isPresent()) return List.of();
-        return after.stream()
-                .flatMap(run -> run.verdict().incompleteOperation().stream())
-                .limit(1)
-                .map(operation -> operation.summary())
-                .toList();
-    }
-
-    /// Describes a clear change of the lost writes or of the outage.
-    List<String> amounts() {
-        List<String> clauses = new ArrayList<>();
-        var lost = new Symptom.Amount(MetricId.LOST_WRITES);
-        boolean isNewLoss = Harms.largestSize(Harm.Kind.LOST_WRITES, first.summaries()) == 0;
-        if (!isNewLoss && differs(lost, lost.resolution()))
-            clauses.add(
-                    "%s writes are lost instead of %s"
-                            .formatted(lost.formatMean(after), lost.formatMean(before)));
-        var outage = new Symptom.Amount(MetricId.OUTAGE);
-        if (differs(outage, CLEAR_OUTAGE_MILLIS))
-            clauses.add(
-                    "the outage is %s instead of %s"
-                            .formatted(outage.formatMean(after), outage.formatMean(before)));
         return clauses;
     }
 
@@ -190,11 +149,6 @@ record Comparison(
                                                 amount.formatMean(after),
                                                 amount.formatMean(before))));
         return clauses;
-    }
-
-    private boolean differs(Symptom symptom, double resolution) {
-        return exceeds(symptom, before, after, resolution)
-                || exceeds(symptom, after, before, resolution);
     }
 
     /// An outage without an end is among the serious harms.

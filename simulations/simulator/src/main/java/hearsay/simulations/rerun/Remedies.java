@@ -8,7 +8,7 @@ import hearsay.simulations.runner.VariantResults;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Plans the trials of the settings that might reduce the harm in the headline.
+/// Plans the trials of the settings that might reduce a harm in the headline.
 final class Remedies {
     /// They run the first seeds. The worst would seem to improve with any change.
     private static final int MAX_SEEDS = 3;
@@ -21,25 +21,29 @@ final class Remedies {
                     .map(Symptom.Amount::new)
                     .toList();
 
-    private final Symptom symptom;
+    private final List<Symptom> symptoms;
+
+    /// The symptoms that are so large and frequent that a few runs can show a difference.
+    private final List<Symptom> targets;
+
     private final VariantResults first;
     private final List<SeedResult> before;
 
     Remedies(VariantResults first) {
         this.first = first;
-        symptom = Symptom.of(first);
+        symptoms = Symptom.allOf(first);
         before = first.runs().stream().limit(MAX_SEEDS).toList();
+        targets = symptoms.stream().filter(symptom -> isClearIn(before, symptom)).toList();
     }
 
-    String symptomName() {
-        return symptom.name();
+    private static boolean isClearIn(List<SeedResult> runs, Symptom symptom) {
+        long harmedCount = runs.stream().filter(run -> symptom.least(run) > 0).count();
+        return 2 * harmedCount > runs.size()
+                && Symptom.mean(runs, symptom::least) >= symptom.resolution();
     }
 
-    /// Returns none for harm that is so slight or rare that a few runs cannot show a difference.
     List<Trial> trials() {
-        long harmedCount = before.stream().filter(run -> symptom.least(run) > 0).count();
-        if (2 * harmedCount <= before.size()
-                || Symptom.mean(before, symptom::least) < symptom.resolution()) return List.of();
+        if (targets.isEmpty()) return List.of();
         return before.stream()
                 .flatMap(run -> run.runSummary().stream())
                 .flatMap(run -> run.suggestions().stream())
@@ -57,21 +61,43 @@ final class Remedies {
 
     private Trial.Finding judge(Suggestion suggestion, Comparison runs) {
         String subject = Trial.describe(suggestion.settings());
-        double harm = Symptom.mean(before, symptom::least);
-        double remaining = Symptom.mean(runs.after(), symptom::most);
-        boolean helps =
-                remaining <= MAX_REMAINING * harm && harm - remaining >= symptom.resolution();
-        if (!helps)
+        List<SeedResult> after = runs.after();
+        Symptom cured =
+                targets.stream().filter(each -> gainOf(each, after) > 0).findFirst().orElse(null);
+        if (cured == null)
             return new Trial.Finding(
-                    false, "%s %s.".formatted(subject, symptom.describeRest(runs.after())));
-        String effect = subject + " " + symptom.describeGain(before, runs.after());
+                    false, "%s %s.".formatted(subject, targets.getFirst().describeRest(after)));
+        String effect = subject + " " + cured.describeGain(before, after);
         if (before.size() > 1) effect += " (seeds %s)".formatted(runs.seeds());
+        for (Symptom symptom : symptoms)
+            if (isWorse(symptom, after))
+                return new Trial.Finding(
+                        false, "%s, but makes %s worse.".formatted(effect, symptom.name()));
         List<String> damage = runs.newDamage();
-        double gain = Double.isInfinite(harm) ? 1 : 1 - remaining / harm;
+        double gain = targets.size() - 1 - targets.indexOf(cured) + gainOf(cured, after);
         if (!damage.isEmpty())
             return new Trial.Finding(false, effect + ", but " + Harm.join(damage) + ".", gain);
-        return new Trial.Finding(
-                true, effect + "." + describePrice(suggestion, runs.after()), gain);
+        return new Trial.Finding(true, effect + "." + describePrice(suggestion, after), gain);
+    }
+
+    /// Returns the share of a harm that a change removes; 0 unless it helps clearly.
+    private double gainOf(Symptom symptom, List<SeedResult> after) {
+        double harm = Symptom.mean(before, symptom::least);
+        double remaining = Symptom.mean(after, symptom::most);
+        if (!(remaining <= MAX_REMAINING * harm && harm - remaining >= symptom.resolution()))
+            return 0;
+        return Double.isInfinite(harm) ? 1 : 1 - remaining / harm;
+    }
+
+    /// An event is worse if one more run has it. An amount varies by chance, so it must grow by a
+    /// tenth.
+    private boolean isWorse(Symptom symptom, List<SeedResult> after) {
+        double was = Symptom.mean(before, symptom::most);
+        double is = Symptom.mean(after, symptom::least);
+        return switch (symptom) {
+            case Symptom.Event _ -> is > was;
+            case Symptom.Amount _ -> is - was >= Math.max(symptom.resolution(), was / 10);
+        };
     }
 
     private String describePrice(Suggestion suggestion, List<SeedResult> after) {

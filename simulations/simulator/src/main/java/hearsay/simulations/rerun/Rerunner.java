@@ -54,14 +54,12 @@ public record Rerunner(
         // Real servers are too slow for guesses.
         if (!canBeRepeated(first) || first.scenario().world().servers().hasRealServers())
             return settled;
-        var remedies = new Remedies(first);
         List<Trial> trials = new ArrayList<>(Assumptions.of(first));
         LongerRun.plan(first).ifPresent(trials::addFirst);
-        if (triesRemedies) trials.addAll(remedies.trials());
+        if (triesRemedies) trials.addAll(new Remedies(first).trials());
         int left =
                 budget.isPresent() ? budget.getAsInt() - settled.cost() : Budget.defaultFor(first);
-        return settled.plus(
-                runTrials(first, Map.of(), trials, left).against(remedies.symptomName()));
+        return settled.plus(runTrials(first, Map.of(), trials, left));
     }
 
     /// Settles the doubts at each point of a sweep that passes.
@@ -100,12 +98,7 @@ public record Rerunner(
         List<Trial> cures = triesCures ? libraries.cures(tried) : List.of();
         SecondRuns cured =
                 runTrials(first, settings, cures, budget.orElse(Integer.MAX_VALUE) - tried.cost());
-        SecondRuns all = tried.plus(cured).settling(libraries.settle(tried, cured));
-
-        var heartbeats = new ExactHeartbeats(first);
-        int left = budget.isPresent() ? budget.getAsInt() - all.cost() : share;
-        SecondRuns exact = runTrials(first, settings, heartbeats.trials(), left);
-        return all.plus(exact.settling(heartbeats.settle(exact)));
+        return tried.plus(cured).settling(libraries.settle(tried, cured));
     }
 
     /// Steps expect exact times, and a user's class may have side effects.

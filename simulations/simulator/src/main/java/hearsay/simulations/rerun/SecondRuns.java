@@ -25,19 +25,15 @@ public final class SecondRuns {
 
     private final List<Result> results;
     private final List<Trial> untried;
-    private final String symptom;
     private final Settlement settlement;
 
     SecondRuns(List<Result> results, List<Trial> untried) {
-        this(results, untried, "", Settlement.NONE);
+        this(results, untried, Settlement.NONE);
     }
 
-    /// @param symptom the harm that the remedies were to reduce
-    private SecondRuns(
-            List<Result> results, List<Trial> untried, String symptom, Settlement settlement) {
+    private SecondRuns(List<Result> results, List<Trial> untried, Settlement settlement) {
         this.results = List.copyOf(results);
         this.untried = List.copyOf(untried);
-        this.symptom = symptom;
         this.settlement = settlement;
     }
 
@@ -45,16 +41,11 @@ public final class SecondRuns {
         return new SecondRuns(
                 Stream.concat(results.stream(), later.results.stream()).toList(),
                 Stream.concat(untried.stream(), later.untried.stream()).toList(),
-                later.symptom,
                 settlement.plus(later.settlement));
     }
 
-    SecondRuns against(String newSymptom) {
-        return new SecondRuns(results, untried, newSymptom, settlement);
-    }
-
     SecondRuns settling(Settlement found) {
-        return new SecondRuns(results, untried, symptom, found);
+        return new SecondRuns(results, untried, found);
     }
 
     List<Result> results() {
@@ -111,11 +102,6 @@ public final class SecondRuns {
             if (!shown.contains(result)) details.add("Also tried: " + sentence);
             else advice.add((result.finding.matters() ? "What helps: " : "Tried: ") + sentence);
         }
-        if (shown.isEmpty() && !remedies.isEmpty())
-            advice.add(
-                    "Tried, and no clear remedy for %s: %s."
-                            .formatted(
-                                    symptom, list(remedies.stream().map(Result::trial).toList())));
         if (!untried.isEmpty())
             advice.add(
                     "Not tried within the budget (--second-runs) or the heap: %s."

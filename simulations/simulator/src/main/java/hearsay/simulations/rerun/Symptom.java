@@ -9,13 +9,14 @@ import hearsay.simulations.check.Unit;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.runner.VariantResults;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
-/// The harm in the headline of an answer, as a number for each run of which more is worse.
+/// A harm in the headline of an answer, as a number for each run of which more is worse.
 sealed interface Symptom {
     /// Returns the harm that a run has certainly had.
     double least(SeedResult run);
@@ -37,20 +38,22 @@ sealed interface Symptom {
         return "is not shown to avoid " + name();
     }
 
-    static Symptom of(VariantResults results) {
+    /// Returns what the headline complains of, the most serious first, or else the outage.
+    static List<Symptom> allOf(VariantResults results) {
+        Set<Symptom> all = new LinkedHashSet<>();
         for (Limit limit : results.scenario().criteria().limits())
             if (isExceeded(limit.text(), results)
                     && (!limit.metric().isLowWorse() || limit.metric().unit() == Unit.SHARE))
-                return new Amount(limit.metric());
-        for (Harm harm : Harms.worstIn(results.summaries())) {
-            Optional<Symptom> symptom = of(harm.kind());
-            if (symptom.isPresent()) return symptom.get();
-        }
+                all.add(new Amount(limit.metric()));
+        List<Harm> harms = Harms.worstIn(results.summaries());
+        for (Harm harm : harms) if (harm.kind().isSerious()) all.add(of(harm));
         for (String invariant : results.verdict().violated())
-            return new Event(
-                    "the violation of " + invariant,
-                    run -> run.verdict().violated().contains(invariant));
-        return new Amount(MetricId.OUTAGE);
+            all.add(
+                    new Event(
+                            "the violation of " + invariant,
+                            run -> run.verdict().violated().contains(invariant)));
+        for (Harm harm : harms) if (!harm.kind().isSerious()) all.add(of(harm));
+        return all.isEmpty() ? List.of(new Amount(MetricId.OUTAGE)) : List.copyOf(all);
     }
 
     static boolean isExceeded(String limit, VariantResults results) {
@@ -58,28 +61,25 @@ sealed interface Symptom {
                 .anyMatch(each -> each.limit().equals(limit) && each.outcome() == Outcome.VIOLATED);
     }
 
-    static boolean has(SeedResult run, Harm.Kind kind) {
-        return run.runSummary().stream()
-                .flatMap(summary -> summary.harms().stream())
-                .anyMatch(harm -> harm.kind() == kind);
+    private static boolean has(SeedResult run, Harm harm) {
+        return Harms.count(harm, run.runSummary().stream().toList()) > 0;
     }
 
     static double mean(List<SeedResult> runs, ToDoubleFunction<SeedResult> value) {
         return runs.stream().mapToDouble(value).average().orElse(0);
     }
 
-    private static Optional<Symptom> of(Harm.Kind kind) {
-        Function<String, Optional<Symptom>> event =
-                name -> Optional.of(new Event(name, run -> has(run, kind)));
-        return switch (kind) {
-            case LOST_WRITES, UNSAVED_WRITES -> Optional.of(new Amount(MetricId.LOST_WRITES));
+    private static Symptom of(Harm harm) {
+        Function<String, Symptom> event = name -> new Event(name, run -> has(run, harm));
+        return switch (harm.kind()) {
+            case LOST_WRITES, UNSAVED_WRITES -> new Amount(MetricId.LOST_WRITES);
             case LOST_DATA_SET -> event.apply("the loss of a shard's data");
             case ENDLESS_OUTAGE -> event.apply("the outage at the end");
             case UNDONE_COMMAND -> event.apply("the undone command");
             case OUT_OF_MEMORY -> event.apply("the lack of memory");
             case SYNC_LOOP -> event.apply("the sync loop");
             case BROKEN_GUARANTEE -> event.apply("the broken guarantee");
-            case OTHER -> Optional.empty();
+            case OTHER -> event.apply("the harm \"%s\"".formatted(harm.clause()));
         };
     }
 
@@ -99,7 +99,7 @@ sealed interface Symptom {
 
         @Override
         public double resolution() {
-            if (metric.equals(MetricId.LOST_WRITES)) return 10;
+            if (metric.equals(MetricId.LOST_WRITES)) return Harm.MIN_CLEAR_LOSS;
             if (metric.unit() == Unit.SHARE) return 0.1;
             return metric.unit() == Unit.COUNT ? 1 : 200;
         }

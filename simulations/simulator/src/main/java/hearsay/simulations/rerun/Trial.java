@@ -23,18 +23,18 @@ record Trial(
         Function<Comparison, Finding> judge) {
     enum Purpose {
         LIBRARY,
-        MODEL,
         ASSUMPTION,
         DURATION,
         REMEDY;
 
         boolean settles() {
-            return this == LIBRARY || this == MODEL;
+            return this == LIBRARY;
         }
     }
 
     /// @param matters whether the answer shows it without `--all`
-    /// @param gain the share of the harm that a remedy removes
+    /// @param gain orders the remedies: by the harm that they reduce, and then by how much; 0 if
+    ///   it is no remedy
     record Finding(boolean matters, String sentence, double gain) {
         Finding(boolean matters, String sentence) {
             this(matters, sentence, 0);

@@ -5,22 +5,20 @@ import hearsay.simulations.shard.ShardHistory;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/// Decides for how long the faults of a run stay after its end, in any runtime. No request and no
-/// fault begins meanwhile.
+/// Decides for how long the faults of a run stay after its [Overtime], in any runtime. No request
+/// and no fault begins meanwhile.
 ///
 /// An earlier healing would decide the result. It would answer requests that wait for a hung
 /// master, save the writes of one that is about to be replaced, or restart one without its data
 /// before a replica has taken over.
 public final class Drain {
-    /// The time after the scenario's end at which requests that still wait or retry are abandoned.
+    /// The time after which requests that still wait or retry are abandoned.
     private static final long MAX_REQUEST_NANOS = Duration.ofMinutes(10).toNanos();
-
-    /// Three times the duration of a normal failover also covers a second election.
-    private static final int MAX_FAILOVER_TIMES = 3;
 
     private final Scenario scenario;
     private final FaultScheduler faults;
     private final Supplier<ShardHistory> shards;
+    private final long startNanos;
     private long nextLookNanos;
 
     /// @param shards returns the history of the masters so far
@@ -28,11 +26,12 @@ public final class Drain {
         this.scenario = scenario;
         this.faults = faults;
         this.shards = shards;
+        startNanos = faults.healedNanos();
     }
 
     /// Returns whether pending requests may still end by themselves.
     public boolean allowsRequests(long nowNanos) {
-        return nowNanos - faults.endNanos() < MAX_REQUEST_NANOS;
+        return nowNanos - startNanos < MAX_REQUEST_NANOS;
     }
 
     /// Returns whether the faults must stay although the clients have stopped.
@@ -50,8 +49,8 @@ public final class Drain {
         if (nowNanos < nextLookNanos) return true;
         // Without an active fault, the healing cannot interfere with a failover that is due.
         if (quietNanos <= failoverNanos && !faults.hasNoActiveFaults()) return true;
-        if (quietNanos > MAX_FAILOVER_TIMES * failoverNanos || !shards.get().lacksMaster())
-            return false;
+        if (quietNanos > RecoveryTimeout.MAX_FAILOVER_TIMES * failoverNanos
+                || !shards.get().lacksMaster()) return false;
         nextLookNanos = nowNanos + failoverNanos / 4;
         return true;
     }

@@ -11,7 +11,7 @@ public final class EarlyEnd {
     public static final long POLL_NANOS = 100_000_000;
 
     /// The least healthy time in a world with a capacity, which must show that it has recovered.
-    private static final long RECOVERY_NANOS = 2 * Series.TICK_NANOS * RecoveryJudge.PROOF_TICKS;
+    static final long RECOVERY_NANOS = 2 * Series.TICK_NANOS * RecoveryJudge.PROOF_TICKS;
 
     private final Scenario scenario;
     private final FaultScheduler scheduler;

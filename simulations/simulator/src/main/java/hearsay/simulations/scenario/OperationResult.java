@@ -97,11 +97,8 @@ public record OperationResult(String kind, String fault, OperationState state, i
 
     /// Returns the warning about an operation that was not completed.
     public Doubt toDoubt() {
-        String advice =
-                state.status() == OperationState.Status.UNFINISHED && !state.outOfMemory()
-                        ? "If it only needs more time, raise lasts and set ends-when-healthy, or add a step that waits."
-                        : "Remove that cause to test the rest of it.";
-        return Kind.INCOMPLETE_OPERATION.about(fault, "In a run, " + describe() + " " + advice);
+        return Kind.INCOMPLETE_OPERATION.about(
+                fault, "In a run, " + describe() + " Remove that cause to test the rest of it.");
     }
 
     public JsonObject toJson() {

@@ -139,7 +139,7 @@ final class RecoveryWatch {
                 .anyMatch(state -> state.status() == OperationState.Status.UNFINISHED))
             return cannotTell(
                     found,
-                    "an operator's procedure is unfinished when the load ends, so let the load run longer");
+                    "an operator's procedure is unfinished when the load ends");
         int from = judge.end() - RecoveryJudge.PROOF_TICKS;
         boolean servesForFree =
                 shard.useful().sum(from, judge.end()) > 0
@@ -208,9 +208,13 @@ final class RecoveryWatch {
                 scenario.workloads().isEmpty()
                         ? scenario.programs().stream().map(Program::end)
                         : load().map(Workload::end);
-        return Math.min(
-                stopNanos,
-                ends.mapToLong(end -> startNanos + end.toNanos()).max().orElse(stopNanos));
+        return Math.min(stopNanos, ends.mapToLong(this::nanosOf).max().orElse(stopNanos));
+    }
+
+    /// A load that lasts as long as the scenario goes on for as long as the run needs it.
+    private long nanosOf(Duration time) {
+        long nanos = startNanos + time.toNanos();
+        return time.equals(scenario.duration()) ? Math.max(nanos, stopNanos) : nanos;
     }
 
     /// Returns the time of the last disturbance. A failover that no fault explains is an effect of
@@ -237,7 +241,7 @@ final class RecoveryWatch {
     private LongStream changeNanos() {
         return scenario.workloads().stream()
                 .flatMap(RecoveryWatch::changesOf)
-                .mapToLong(time -> startNanos + time.toNanos());
+                .mapToLong(this::nanosOf);
     }
 
     /// Returns the times at which a workload's rate changes, with its start and its end.

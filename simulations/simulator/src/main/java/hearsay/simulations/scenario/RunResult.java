@@ -86,6 +86,7 @@ public record RunResult(
     }
 
     /// @param scenario `written` with the load that was simulated
+    /// @param stuckNanos see [ServiceHistory#of]
     static RunResult of(
             Scenario written,
             Scenario scenario,
@@ -99,9 +100,12 @@ public record RunResult(
             Traffic traffic,
             BeliefLog beliefs,
             StepReport steps,
-            Optional<LoadReport> load) {
+            Optional<LoadReport> load,
+            long stuckNanos) {
         var entries = world.eventLog().entries();
-        var service = ServiceHistory.of(entries, history, scenario.world(), nemesis, world.hosts());
+        var service =
+                ServiceHistory.of(
+                        entries, history, scenario.world(), nemesis, world.hosts(), stuckNanos);
         List<Metric> metrics = new ArrayList<>(FailoverMetrics.of(service, history));
         metrics.addAll(ClientMetrics.of(service, history, scenario.world()));
         metrics.addAll(PlatformMetrics.of(world, service));

@@ -24,6 +24,7 @@ import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.recovery.LoadReport;
 import hearsay.simulations.shard.ServiceHistory;
+import hearsay.simulations.shard.ShardHistory;
 import hearsay.simulations.simulated.SimulatedTestbed;
 import hearsay.simulations.step.Step;
 import hearsay.simulations.step.StepReport;
@@ -54,9 +55,9 @@ import org.jspecify.annotations.Nullable;
 /// Runs a scenario with one seed.
 ///
 /// ```
-///  boot   │ duration         │ drain                  │ settling       │ read-back
-///  nodes  │ requests, faults │ the faults stay until  │ faults healed, │ every key is read, and
-///  start  │                  │ each request has ended │ views converge │ invariants are checked
+///  boot  │ window           │ overtime     │ drain          │ settling       │ read-back
+///  nodes │ requests, faults │ open outages │ every request  │ faults healed, │ keys are read,
+///  start │ and operations   │ are followed │ ends           │ views converge │ invariants checked
 /// ```
 ///
 /// Time 0 is the scenario's start, at which every node is serving and every replica has finished
@@ -66,7 +67,11 @@ public final class ScenarioRun {
     /// Timeout that exceeds the time any cluster needs to start or to read all keys back.
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private static final Duration MAX_BACKLOG_TIME = Duration.ofHours(2);
+    /// The time in which the nodes may work off their backlogs at their own speed.
+    private static final Duration BACKLOG_TIME = Duration.ofMinutes(1);
+
+    /// Exceeds the longest time that a command may take.
+    private static final Duration MAX_COMMAND_TIME = Duration.ofHours(2);
 
     private static final long STEP_NANOS = 10_000_000;
     private static final long SETTLE_POLL_NANOS = 500_000_000;
@@ -98,9 +103,11 @@ public final class ScenarioRun {
     private final EvictionRecorder evictionRecorder;
     private final Optional<RecoveryWatch> recoveryWatch;
 
+    private Optional<LoadReport> loadReport = Optional.empty();
     private Traffic traffic = Traffic.unseen();
     private long checkpointNanos;
     private long settleStartNanos;
+    private long stuckNanos = ShardHistory.OPEN;
     private long hashBeforeCheckpoint;
     private BeliefLog beliefs = new BeliefLog();
     private @Nullable WorkerGroup workerGroup;
@@ -128,6 +135,7 @@ public final class ScenarioRun {
                         ClientHosts.of(world),
                         world.simulation()::nextRandom,
                         history);
+        workloadRunner.stayAfter(scenario.duration());
         if (startsConnected(scenario)) {
             workloadRunner.connect(CONNECT_NANOS);
             world.runWithoutCosts(CONNECT_NANOS);
@@ -400,7 +408,8 @@ public final class ScenarioRun {
     }
 
     private Optional<LoadReport> loadReport() {
-        return recoveryWatch.map(watch -> watch.finish(history));
+        if (loadReport.isEmpty()) loadReport = recoveryWatch.map(watch -> watch.finish(history));
+        return loadReport;
     }
 
     /// Creates a run, applies an action to it, and releases its world.
@@ -489,7 +498,19 @@ public final class ScenarioRun {
                 traffic,
                 beliefs,
                 steps == null ? StepReport.NONE : steps.report(),
-                loadReport());
+                loadReport(),
+                stuckNanos());
+    }
+
+    /// A service that stays down under its load has shown that within the time that was judged.
+    private long stuckNanos() {
+        return staysDown()
+                ? Math.min(stuckNanos, nemesis.endNanos() - EarlyEnd.RECOVERY_NANOS)
+                : stuckNanos;
+    }
+
+    private boolean staysDown() {
+        return loadReport().filter(load -> load.summary().downCount() > 0).isPresent();
     }
 
     private void startRecording() {
@@ -586,11 +607,13 @@ public final class ScenarioRun {
         } else {
             passCheckpoint(checkpointNanos);
             while (!steps.isOver()) world.runFor(STEP_NANOS);
-            if (!scenario.settles()) return;
-            if (hasClients()) awaitService();
         }
-        recoveryWatch.ifPresent(RecoveryWatch::stop);
+        awaitOperations();
+        if (!scenario.settles()) return;
         nemesis.stopInjecting();
+        workloadRunner.endWindow();
+        if (hasClients() && !hasEndedEarly) followOutages();
+        recoveryWatch.ifPresent(RecoveryWatch::stop);
         workloadRunner.finish();
         if (endsWithLoad) {
             world.runFor(LAST_OPERATIONS_NANOS);
@@ -600,8 +623,7 @@ public final class ScenarioRun {
         nemesis.heal();
         if (!awaitBacklogs()) {
             stopReason =
-                    "The run was stopped, because a node was still overloaded %s hours after the scenario's end. Lower the load, or raise the capacity."
-                            .formatted(MAX_BACKLOG_TIME.toHours());
+                    "The run was stopped, because a node stayed overloaded after the clients had stopped. Lower the load, or raise the capacity.";
             return;
         }
         if (hasEndedEarly) catchUp();
@@ -622,6 +644,32 @@ public final class ScenarioRun {
         while (!replicas.isOver()) world.runFor(STEP_NANOS);
     }
 
+    private void awaitOperations() {
+        var extension = new WindowExtension(scenario, nemesis, world.eventLog()::entries);
+        if (!extension.goesOn(world.nanos())) return;
+        nemesis.cancelTriggers();
+        workloadRunner.extendWindow();
+        if (workerGroup != null) workerGroup.extendWindow(scenario.duration());
+        while (extension.goesOn(world.nanos())) world.runFor(EarlyEnd.POLL_NANOS);
+        if (workerGroup != null) workerGroup.endWindow();
+    }
+
+    private void followOutages() {
+        var overtime =
+                new Overtime(
+                        scenario,
+                        nemesis,
+                        history.requests(),
+                        world.eventLog()::entries,
+                        world.hosts());
+        overtime.watchClients(workloadRunner, world.nanos());
+        while (overtime.goesOn(world.nanos())) {
+            world.runFor(Math.max(STEP_NANOS, (world.nanos() - nemesis.endNanos()) / 100));
+            overtime.watchClients(workloadRunner, world.nanos());
+        }
+        stuckNanos = overtime.stuckNanos();
+    }
+
     private void drain(boolean isHealthy) {
         var drain = new Drain(scenario, nemesis, () -> ServiceHistory.shardsOf(world, nemesis));
         while (workloadRunner.isBusy() && drain.allowsRequests(world.nanos()))
@@ -634,10 +682,17 @@ public final class ScenarioRun {
     }
 
     /// Waits until no node is saturated, because an overload is a fault that healing does not end.
+    /// A long backlog is worked off for free, and no run waits for a service that stays down.
     ///
-    /// @return false if that takes too long
+    /// @return false if a node is still saturated
     private boolean awaitBacklogs() {
-        long deadline = world.nanos() + MAX_BACKLOG_TIME.toNanos();
+        if (awaitIdleNodes(BACKLOG_TIME)) return true;
+        world.waiveCosts();
+        return awaitIdleNodes(BACKLOG_TIME) || (!staysDown() && awaitIdleNodes(MAX_COMMAND_TIME));
+    }
+
+    private boolean awaitIdleNodes(Duration time) {
+        long deadline = world.nanos() + time.toNanos();
         while (world.hosts().stream().anyMatch(Host::isSaturated)) {
             if (world.nanos() >= deadline) return false;
             world.runFor(SETTLE_POLL_NANOS);
@@ -655,16 +710,6 @@ public final class ScenarioRun {
 
     private boolean isAnyPaused() {
         return world.hosts().stream().anyMatch(Host::isPaused);
-    }
-
-    /// Keeps the clients running after the last step until they are served. Otherwise an outage
-    /// that is about to end would seem to last for ever.
-    private void awaitService() {
-        long deadline =
-                world.nanos() + Math.min(TIMEOUT.toNanos(), scenario.settleTime().toNanos());
-        while (!workloadRunner.takeIsServed()
-                && !workloadRunner.isFinished()
-                && world.nanos() < deadline) world.runFor(SETTLE_POLL_NANOS);
     }
 
     /// Runs for the scenario's duration, and returns whether it could end earlier.

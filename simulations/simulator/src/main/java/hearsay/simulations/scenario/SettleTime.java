@@ -15,7 +15,7 @@ public final class SettleTime {
     private static final Duration SENTINEL_SETTLE_TIME = Duration.ofSeconds(30);
 
     /// Slow lookups put Sentinels into TILT mode, which lasts this long after the last one.
-    private static final Duration TILT_PERIOD = Duration.ofSeconds(30);
+    static final Duration TILT_PERIOD = Duration.ofSeconds(30);
 
     private SettleTime() {}
 

@@ -20,7 +20,7 @@ public final class ClientFailures {
     /// A client that waits this long for a reply has no service meanwhile.
     private static final long SLOW_NANOS = 500_000_000;
 
-    private static final long MAX_GAP_NANOS = 3_000_000_000L;
+    static final long MAX_GAP_NANOS = 3_000_000_000L;
 
     /// The reads or the writes of one client to one range of slots.
     private record Flow(int client, int range, boolean writes) {}
@@ -69,16 +69,19 @@ public final class ClientFailures {
                 Math.max(seen, high),
                 current.isEmpty()
                         ? "the requests of a client were too rare to rule out a longer outage"
-                        : "a client was still without service at the end, so raise lasts");
+                        : "a client was still without service at the end");
     }
 
     /// A request that was never sent only because its client was busy says nothing about the
     /// service.
-    void add(Request request, int range) {
+    ///
+    /// @param isDue false for a probe after the window, which can only prolong or end a streak
+    void add(Request request, int range, boolean isDue) {
         if (!request.wasSent() && request.isUnfinished()) return;
         boolean isServed = request.outcome().isServed();
-        if (!isServed || request.endNanos() - request.sentNanos() >= SLOW_NANOS)
-            onFailure(request, range);
+        boolean hasFailed = !isServed || request.endNanos() - request.sentNanos() >= SLOW_NANOS;
+        if (hasFailed && (isDue || current.containsKey(flowOf(request, range))))
+            onFailure(request, range, isDue);
         if (isServed) onSuccess(request, range);
     }
 
@@ -90,10 +93,10 @@ public final class ClientFailures {
         if (ended != null) ended.servedAgainNanos = request.endNanos();
     }
 
-    private void onFailure(Request request, int range) {
+    private void onFailure(Request request, int range, boolean isDue) {
         Flow flow = flowOf(request, range);
         Streak earlier = current.get(flow);
-        if (earlier != null && isInterrupted(earlier, request)) {
+        if (earlier != null && isInterrupted(earlier, request, isDue)) {
             earlier.servedAgainNanos = earlier.untilNanos;
             current.remove(flow);
         }
@@ -111,9 +114,10 @@ public final class ClientFailures {
     }
 
     /// Failures that are far apart belong together only if their client was not served between
-    /// them.
-    private boolean isInterrupted(Streak streak, Request failure) {
+    /// them. Probes are far apart on purpose.
+    private boolean isInterrupted(Streak streak, Request failure, boolean isDue) {
         return failure.wasSent()
+                && isDue
                 && failure.sentNanos() - streak.untilNanos > MAX_GAP_NANOS
                 && lastServedByClient.getOrDefault(streak.client, 0L) > streak.untilNanos;
     }

@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// The times within the scenario in which a range of slots could not be served. Its master's
+/// The times that begin within the window, in which a range of slots could not be served. Its master's
 /// vacancies show them without a request. The gaps among its requests add what only clients can
 /// see, such as a stale address.
 ///
@@ -27,7 +27,7 @@ public final class Downtime {
 
     /// @param isOpen whether it lasted until the clients stopped, and no request was served after
     ///   it
-    /// @param isOngoing whether it is open, and nothing suggests that it was about to end
+    /// @param isOngoing whether it is open, and the run has shown that it cannot end by itself
     public record Period(long fromNanos, long untilNanos, boolean isOpen, boolean isOngoing) {
         public long nanos() {
             return untilNanos - fromNanos;
@@ -48,22 +48,30 @@ public final class Downtime {
     private final Spans seen = new Spans();
     private final Spans possible = new Spans();
     private final long lastSuccessNanos;
+    private final long lastSentNanos;
+    private final long stuckNanos;
 
     /// The run shows no end of an outage that reaches this time.
     private long horizonNanos;
+
+    /// Whether requests went on failing after `stuckNanos`, and none succeeded.
+    private boolean keepsFailing;
 
     private boolean mayBeOpen;
     private boolean isEndUntested;
 
     /// @param requests either the writes or the reads that were sent to the range
     /// @param isPicked see [SelectiveFaults#hasPicked]
+    /// @param stuckNanos see [ServiceHistory#of]
     Downtime(
             ShardHistory shards,
             List<Vacancy> vacancies,
             List<Request> requests,
             Predicate<Request> isPicked,
-            List<BlindSpots.Spot> blindSpots) {
+            List<BlindSpots.Spot> blindSpots,
+            long stuckNanos) {
         this.shards = shards;
+        this.stuckNanos = stuckNanos;
         this.isPicked = isPicked;
         horizonNanos = shards.healedNanos();
         for (Vacancy vacancy : vacancies)
@@ -78,7 +86,7 @@ public final class Downtime {
                         .mapToLong(Gap::testedUntil)
                         .findFirst()
                         .orElse(-1);
-
+        lastSentNanos = requests.isEmpty() ? -1 : requests.getLast().sentNanos();
         for (var spot : blindSpots) addUntestedTimes(spot, requests);
     }
 
@@ -87,22 +95,25 @@ public final class Downtime {
         return periodsOf(seen).stream().filter(period -> period.nanos() >= minNanos).toList();
     }
 
-    /// An outage without an end is cut at the scenario's, so that its length does not depend on
-    /// that of the drain.
+    /// An outage that cannot end is cut, so that its length does not depend on how long the run
+    /// has waited to be sure.
     private List<Period> periodsOf(Spans spans) {
         long end = shards.endNanos();
+        long healed = shards.healedNanos();
+        boolean staysVacant = stuckNanos != ShardHistory.OPEN && vacant.lastEndAt(healed) >= healed;
         List<Period> periods = new ArrayList<>();
         spans.forEach((from, until) -> {
             if (from >= end) return;
-            boolean isEndless = until >= horizonNanos;
-            boolean isUnserved = lastSuccessNanos < until;
-            boolean persists = isUnserved || until - from > shards.failoverNanos();
+            boolean isUnended = until >= horizonNanos;
+            boolean isUnserved = lastSuccessNanos < until && lastSentNanos >= from;
+            boolean isOngoing = isUnended && (keepsFailing || staysVacant);
+            long cut = Math.max(end, from + MIN_ONGOING_NANOS);
             periods.add(
                     new Period(
                             from,
-                            isEndless ? Math.min(until, end) : until,
-                            isEndless || (until >= end && isUnserved),
-                            isEndless && persists && until - from >= MIN_ONGOING_NANOS));
+                            isOngoing ? Math.min(until, cut) : until,
+                            isUnended || (until >= end && isUnserved),
+                            isOngoing));
         });
         return periods;
     }
@@ -122,7 +133,7 @@ public final class Downtime {
                     millis,
                     low,
                     Double.POSITIVE_INFINITY,
-                    "the run ended in an outage, so raise lasts");
+                    "the clients stopped during an outage");
         if (isEndUntested)
             return Reading.between(
                     millis,
@@ -149,6 +160,7 @@ public final class Downtime {
         if (!isOpen && !gap.failures().isEmpty() && gap.failures().stream().allMatch(isPicked))
             return;
         if (isOpen) horizonNanos = Math.min(horizonNanos, until);
+        keepsFailing |= isOpen && until > stuckNanos;
         if (isOpen || (!isExplained && !gap.isLast())) add(from, until, seen, possible);
         if (!endsUnexplained) return;
         // Clients take a moment to find a new master, and the history shows that it served.

@@ -25,6 +25,7 @@ public final class RangeHistory {
 
     /// @param writes the writes that were sent to it, or its reads if the application never writes
     /// @param failures the requests to it that were sent and failed
+    /// @param stuckNanos see [ServiceHistory#of]
     RangeHistory(
             ShardHistory shards,
             ShardHistory.Range range,
@@ -32,7 +33,8 @@ public final class RangeHistory {
             List<Request> failures,
             SortedMap<String, Long> errors,
             SelectiveFaults selective,
-            BlindSpots blindSpots) {
+            BlindSpots blindSpots,
+            long stuckNanos) {
         this.range = range;
         this.errors = errors;
         for (Vacancy vacancy : range.vacancies())
@@ -48,7 +50,8 @@ public final class RangeHistory {
                         vacancies,
                         writes,
                         selective::hasPicked,
-                        blindSpots.of(range.tenures(), writes));
+                        blindSpots.of(range.tenures(), writes),
+                        stuckNanos);
     }
 
     public SlotSet slots() {
@@ -106,13 +109,18 @@ public final class RangeHistory {
     private static Optional<Vacancy> confirm(Vacancy vacancy, List<Request> writes) {
         if (vacancy.cause() == LossCause.STALLED) return afterLastReply(vacancy, writes);
         return successesIn(vacancy, writes)
-                .filter(each -> each.call().writes())
-                .filter(each ->
-                        vacancy.cause() == LossCause.UNREACHABLE
-                                || each.node().equals(vacancy.master()))
+                .filter(each -> each.call().writes() && isEndedBy(each, vacancy))
                 .findFirst()
                 .map(write -> vacancy.within(0, write.completedNanos()))
                 .orElse(Optional.of(vacancy));
+    }
+
+    /// Returns whether an acknowledged write shows that a vacancy is over.
+    static boolean isEndedBy(Operation write, Vacancy vacancy) {
+        return write.invokedNanos() > vacancy.fromNanos() + Gap.MIN_NANOS
+                && write.completedNanos() < vacancy.untilNanos()
+                && (vacancy.cause() == LossCause.UNREACHABLE
+                        || write.node().equals(vacancy.master()));
     }
 
     /// A slow disk stalls a node again and again, and the replies of one round arrive in the next.

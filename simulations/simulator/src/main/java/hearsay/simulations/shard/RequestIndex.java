@@ -1,6 +1,5 @@
 package hearsay.simulations.shard;
 
-import hearsay.gossip.routing.HashSlot;
 import hearsay.simulations.check.Request;
 import hearsay.simulations.check.RequestLog;
 import hearsay.simulations.column.Selection;
@@ -10,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /// Groups the requests of a run by range, in one pass over the log. A range is known by its index.
 final class RequestIndex {
@@ -74,8 +72,8 @@ final class RequestIndex {
     private void add(Request request, int position) {
         boolean isDue = request.dueNanos() <= shards.endNanos();
         if (isDue) addDue(request, position);
-        int rangeIndex = rangesByKey.computeIfAbsent(request.operation().key(), this::findRange);
-        clientFailures.add(request, rangeIndex);
+        int rangeIndex = rangesByKey.computeIfAbsent(request.operation().key(), shards::rangeOf);
+        clientFailures.add(request, rangeIndex, isDue);
         if (!request.wasSent()) return;
         RangeGroups range = ranges.get(rangeIndex);
         (request.writes() ? range.writes : range.reads).select(position);
@@ -92,15 +90,6 @@ final class RequestIndex {
                     Math.max(
                             slowestWriteNanos,
                             request.operation().completedNanos() - request.sentNanos());
-    }
-
-    /// Clients without cluster mode use only the first shard.
-    private int findRange(String key) {
-        int slot = HashSlot.of(key);
-        return IntStream.range(0, shards.ranges().size())
-                .filter(i -> shards.ranges().get(i).slots().contains(slot))
-                .findFirst()
-                .orElseThrow();
     }
 
     private Selection<Request> newGroup() {

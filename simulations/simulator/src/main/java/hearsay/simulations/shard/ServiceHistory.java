@@ -44,7 +44,8 @@ public final class ServiceHistory {
             ReplicaHistory replicas,
             RequestLog log,
             SelectiveFaults selective,
-            BlindSpots blindSpots) {
+            BlindSpots blindSpots,
+            long stuckNanos) {
         this.entries = entries;
         this.shards = shards;
         this.replicas = replicas;
@@ -60,7 +61,8 @@ public final class ServiceHistory {
                             index.failuresOf(i),
                             index.errorsOf(i),
                             selective,
-                            blindSpots));
+                            blindSpots,
+                            stuckNanos));
         }
         dueCount = index.dueCount();
         slowestWriteNanos = index.slowestWriteNanos();
@@ -69,12 +71,15 @@ public final class ServiceHistory {
     }
 
     /// @param hosts the nodes of a simulated world; empty for real processes
+    /// @param stuckNanos an outage that goes on after this time, and until the final healing,
+    ///   cannot end by itself; [ShardHistory#OPEN] if the run does not show that of any outage
     public static ServiceHistory of(
             List<EventLogEntry> entries,
             History history,
             WorldPlan world,
             FaultScheduler faults,
-            List<Host> hosts) {
+            List<Host> hosts,
+            long stuckNanos) {
         var obstacles = new NodeObstacles(world, faults, hosts);
         var selective = new SelectiveFaults(entries, faults);
         var unhealed =
@@ -85,7 +90,8 @@ public final class ServiceHistory {
                 ReplicaHistory.of(entries),
                 history.requests(),
                 selective,
-                new BlindSpots(world, faults, selective, !hosts.isEmpty()));
+                new BlindSpots(world, faults, selective, !hosts.isEmpty()),
+                stuckNanos);
     }
 
     /// Returns only the masters' part of a world's history so far.

@@ -1,6 +1,7 @@
 package hearsay.simulations.shard;
 
 import hearsay.gossip.model.SlotSet;
+import hearsay.gossip.routing.HashSlot;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.world.WorldPlan;
@@ -8,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 
 /// The masters that have served each shard in a run, and the times without one.
 ///
@@ -16,7 +18,7 @@ import java.util.OptionalLong;
 /// @param failovers in the order of time
 /// @param absences the times for which a master was lost and not replaced
 /// @param startNanos time 0 of the scenario
-/// @param endNanos when the scenario ended, after which no request and no fault began
+/// @param endNanos when the window ended, after which no request became due and no fault began
 /// @param healedNanos when all faults were healed. The history omits whatever that may have caused
 /// @param failoverNanos the time within which a failover is normally over
 public record ShardHistory(
@@ -149,6 +151,18 @@ public record ShardHistory(
                         each.master.equals(node)
                                 && each.fromNanos <= nanos
                                 && nanos < each.untilNanos);
+    }
+
+    /// Returns the index of a key's range. Clients without cluster mode use only the first shard.
+    int rangeOf(String key) {
+        return rangeOf(HashSlot.of(key));
+    }
+
+    int rangeOf(int slot) {
+        return IntStream.range(0, ranges.size())
+                .filter(i -> ranges.get(i).slots().contains(slot))
+                .findFirst()
+                .orElseThrow();
     }
 
     public List<Vacancy> vacancies() {

@@ -194,6 +194,11 @@ abstract class AbstractClient implements OperationExecutor {
     /// Ends the client's work as its end time would.
     void finish() {}
 
+    /// Returns whether an operation that began by some time is still pending.
+    final boolean hasPendingFrom(long nanos) {
+        return !inFlight.isEmpty() && inFlight.getFirst().invokedNanos() <= nanos;
+    }
+
     final boolean isIdle() {
         return inFlight.isEmpty();
     }

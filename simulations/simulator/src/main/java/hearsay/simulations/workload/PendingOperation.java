@@ -55,6 +55,10 @@ class PendingOperation implements hearsay.client.routing.Outcome, LibraryCall.Ca
         send();
     }
 
+    final long invokedNanos() {
+        return invokedNanos;
+    }
+
     void send() {
         sendCommand(worker.requestOptions(), args);
     }

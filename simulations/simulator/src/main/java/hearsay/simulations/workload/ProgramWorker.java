@@ -12,6 +12,7 @@ import hearsay.simulations.world.JdkShims;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /// A worker that runs blocking code in rounds, on a thread of its process.
@@ -23,6 +24,7 @@ final class ProgramWorker extends AbstractClient {
     private final int masterCount;
     private final long startNanos;
     private final long endNanos;
+    private final BooleanSupplier isExtended;
     private final List<RedisClient> masters = new ArrayList<>();
     private final WorkerApi api;
 
@@ -30,6 +32,7 @@ final class ProgramWorker extends AbstractClient {
     /// @param client its number among all clients
     /// @param masterCount the initial number of masters
     /// @param nowNanos the origin of the program's start and end times
+    /// @param isExtended whether it begins further rounds after the program's end
     ProgramWorker(
             int indexInProgram,
             int client,
@@ -37,6 +40,7 @@ final class ProgramWorker extends AbstractClient {
             ClientProcess process,
             int masterCount,
             long nowNanos,
+            BooleanSupplier isExtended,
             ClientEnvironment environment,
             History history,
             RandomGenerator rng,
@@ -44,6 +48,7 @@ final class ProgramWorker extends AbstractClient {
         super(client, environment, history, rng, clientRng);
         this.program = program;
         this.process = process;
+        this.isExtended = isExtended;
         api = new WorkerApi(process, indexInProgram, history.workerRecords());
         this.masterCount = masterCount;
         demonstration = JdkShims.callIn(process, program::instantiate);
@@ -79,7 +84,7 @@ final class ProgramWorker extends AbstractClient {
     /// Runs rounds until the program's end time.
     private void work() {
         process.sleep(Duration.ofNanos(Math.max(0, startNanos - nanos())));
-        while (nanos() < endNanos) {
+        while (nanos() < endNanos || isExtended.getAsBoolean()) {
             api.runRound(demonstration);
             process.sleep(program.nextPause(rng()));
         }

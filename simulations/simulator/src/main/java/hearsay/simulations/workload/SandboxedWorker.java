@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -40,14 +41,16 @@ final class SandboxedWorker extends WorkerRecorder implements TimeAndChance {
     }
 
     /// Starts the rounds. The program's times are relative to this call.
-    void start() {
+    ///
+    /// @param isExtended whether it begins further rounds after the program's end
+    void start(Predicate<Program> isExtended) {
         long startNanos = nanoTime() + program.start().toNanos();
         long endNanos = nanoTime() + program.end().toNanos();
         sandbox.start(
                 number(),
                 () -> {
                     sandbox.sleep(Math.max(0, startNanos - nanoTime()));
-                    while (nanoTime() < endNanos) {
+                    while (nanoTime() < endNanos || isExtended.test(program)) {
                         runRound(this::work);
                         sandbox.sleep(program.nextPause(rng).toNanos());
                     }

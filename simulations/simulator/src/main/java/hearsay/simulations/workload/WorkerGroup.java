@@ -5,9 +5,11 @@ import hearsay.simulations.check.History;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.world.World;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,9 @@ public final class WorkerGroup {
 
     /// The sandboxed programs of which no instance exists yet, so that their promises are unknown.
     private final List<Program> unstarted = new ArrayList<>();
+
+    /// The end of the programs that go on for now; read by the threads of the workers.
+    private volatile Optional<Duration> extendedEnd = Optional.empty();
 
     private WorkerGroup(World world, ClientEnvironment environment, History history) {
         this.world = world;
@@ -50,7 +55,7 @@ public final class WorkerGroup {
             }
         }
         for (var worker : group.workers) worker.open();
-        for (var worker : group.sandboxedWorkers) worker.start();
+        for (var worker : group.sandboxedWorkers) worker.start(group::isExtended);
         return group;
     }
 
@@ -65,6 +70,7 @@ public final class WorkerGroup {
                             world.worker(nextNumber()),
                             world.plan().masters(),
                             world.nanos(),
+                            () -> isExtended(program),
                             environment.with(program.connection()),
                             history,
                             world.simulation().nextRandom(),
@@ -90,6 +96,19 @@ public final class WorkerGroup {
                             history.workerRecords(),
                             world.simulation().nextRandom(),
                             onCreated));
+    }
+
+    /// Lets the programs that end at this time go on until [#endWindow].
+    public void extendWindow(Duration end) {
+        extendedEnd = Optional.of(end);
+    }
+
+    public void endWindow() {
+        extendedEnd = Optional.empty();
+    }
+
+    private boolean isExtended(Program program) {
+        return extendedEnd.equals(Optional.of(program.end()));
     }
 
     private int nextNumber() {

@@ -17,10 +17,24 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The interval between pipelines is jittered by ±50% around the target rate, so that clients do
 /// not run in lockstep.
+///
+/// A client whose workload lasts as long as the scenario stays connected at its end, because the
+/// window may be extended, or the client may have to probe an outage. Probes are due after the
+/// window, so no metric counts them as requests.
 final class WorkloadClient extends AbstractClient {
 
     /// Minimum interval between pipelines when the previous one completed in zero time.
     private static final long MIN_INTERVAL_NANOS = 1_000_000;
+
+    /// Probes that slow down still time an outage to within this fraction of the overtime.
+    private static final double PROBE_RESOLUTION = 0.01;
+
+    private enum AfterEnd {
+        CLOSES,
+        WAITS,
+        PROBES,
+        PROBES_EVER_MORE_RARELY
+    }
 
     private final Workload workload;
     private final OperationGenerator generator;
@@ -37,6 +51,10 @@ final class WorkloadClient extends AbstractClient {
     private long lagNanos;
     private int setupIndex;
     private boolean hasBegun;
+    private AfterEnd afterEnd = AfterEnd.CLOSES;
+
+    /// Whether the client has found nothing more to send, and so has scheduled no next pipeline.
+    private boolean isParked;
 
     /// @param onSetupDone called when this client has finished the workload's setup; null if
     ///   another client does the setup
@@ -150,7 +168,7 @@ final class WorkloadClient extends AbstractClient {
             return;
         }
         if (workload.hasIndependentArrivals()) {
-            if (dueNanos >= endNanos) close();
+            if (dueNanos >= endNanos && afterEnd == AfterEnd.CLOSES) close();
             return;
         }
         advanceDueTime();
@@ -227,15 +245,32 @@ final class WorkloadClient extends AbstractClient {
     private void scheduleNext() {
         if (nanos() >= endNanos)
             abandonRequestsBefore(nanos() - timeLimitNanos, OperationOutcome.PENDING);
-        if (!hasRequestsLeft()) {
-            if (isIdle()) close();
+        isParked = !hasRequestsLeft() && !isProbing();
+        if (isParked) {
+            if (isIdle() && afterEnd == AfterEnd.CLOSES) close();
             return;
         }
+        if (!hasRequestsLeft()) dueNanos = nextProbeNanos();
         var _ = schedule(Math.max(0, dueNanos - nanos()), sendTask);
+    }
+
+    private boolean isProbing() {
+        return afterEnd == AfterEnd.PROBES || afterEnd == AfterEnd.PROBES_EVER_MORE_RARELY;
+    }
+
+    private long nextProbeNanos() {
+        long nanos = Math.max(Math.max(dueNanos, nanos()), endNanos + 1);
+        if (afterEnd == AfterEnd.PROBES) return nanos;
+        double pause = (nanos() - endNanos) * PROBE_RESOLUTION * (0.5 + rng().nextDouble());
+        return Math.max(nanos, lastSendNanos + (long) pause);
     }
 
     private void sendPipeline() {
         if (isClosed()) return;
+        if (!hasRequestsLeft() && !isProbing()) {
+            scheduleNext();
+            return;
+        }
         lastSendNanos = nanos();
         if (!workload.hasIndependentArrivals()) {
             lagNanos = workload.rate() == 0 ? 0 : Math.max(0, nanos() - dueNanos);
@@ -258,8 +293,40 @@ final class WorkloadClient extends AbstractClient {
         run(operations);
     }
 
+    /// Keeps the client connected after its end, until [#finish].
+    void stayAfterEnd() {
+        afterEnd = AfterEnd.WAITS;
+    }
+
+    /// Lets requests become due until [#endWindow].
+    void extendWindow() {
+        endNanos = Long.MAX_VALUE;
+        if (isParked) dueNanos = Math.max(dueNanos, nanos());
+        resume();
+    }
+
+    void endWindow() {
+        endNanos = Math.min(endNanos, nanos());
+    }
+
+    /// Returns whether a request that was due within the window has no result yet.
+    boolean isWaitingForWindow() {
+        return hasPendingFrom(endNanos) || (hasBegun && !isClosed() && hasRequestsLeft());
+    }
+
+    void probe(boolean slowsDown) {
+        afterEnd = slowsDown ? AfterEnd.PROBES_EVER_MORE_RARELY : AfterEnd.PROBES;
+        resume();
+    }
+
     @Override
     void finish() {
-        endNanos = Math.min(endNanos, nanos());
+        endWindow();
+        afterEnd = AfterEnd.CLOSES;
+        resume();
+    }
+
+    private void resume() {
+        if (isParked && !isClosed()) scheduleNext();
     }
 }

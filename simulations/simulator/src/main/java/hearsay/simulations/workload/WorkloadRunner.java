@@ -4,10 +4,13 @@ import hearsay.simulations.check.History;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.Subscription;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +37,14 @@ public final class WorkloadRunner {
     /// The clients that need not wait for a workload's setup.
     private final List<AbstractClient> toOpen = new ArrayList<>();
 
+    /// The clients of the workloads that last as long as the scenario, by their numbers.
+    private final Map<Integer, WorkloadClient> staying = new TreeMap<>();
+
+    /// The subscriptions of those workloads. They are recorded when their end is known.
+    private final List<Subscription> openSubscriptions = new ArrayList<>();
+
+    private Optional<Duration> scenarioEnd = Optional.empty();
+    private boolean isExtended;
     private int nextClientNumber;
     private @Nullable FinalReader finalReader;
 
@@ -47,6 +58,12 @@ public final class WorkloadRunner {
         this.environment = environment;
         this.rng = rng;
         this.history = history;
+    }
+
+    /// Keeps the clients of the workloads that end at this time connected until [#finish], so that
+    /// they can [#extendWindow] or [#probe]. Call it before they connect.
+    public void stayAfter(Duration end) {
+        scenarioEnd = Optional.of(end);
     }
 
     /// Connects the clients ahead of [#begin], which must follow after exactly the given time.
@@ -63,10 +80,7 @@ public final class WorkloadRunner {
     }
 
     private void createClients(long leadNanos) {
-        long zeroNanos =
-                environment.ports().apply(Operation.READ_BACK).loop().nanoTime()
-                        - environment.originNanos()
-                        + leadNanos;
+        long zeroNanos = nanos() + leadNanos;
         var values = new UniqueValues();
 
         Map<Workload.Kind, Integer> countByKind = new EnumMap<>(Workload.Kind.class);
@@ -87,6 +101,20 @@ public final class WorkloadRunner {
                 case COUNTERS, REGISTERS, LISTS, SETS, TRANSFERS, SCRIPTS -> {}
             }
         }
+    }
+
+    private long nanos() {
+        return environment.ports().apply(Operation.READ_BACK).loop().nanoTime()
+                - environment.originNanos();
+    }
+
+    private boolean stays(Workload workload) {
+        return scenarioEnd.equals(Optional.of(workload.end()));
+    }
+
+    /// Subscribers and group readers must outlast every message, including those of probes.
+    private long endOfConsumers(Workload workload, long endNanos) {
+        return stays(workload) ? Long.MAX_VALUE : endNanos;
     }
 
     /// Returns whether all clients have finished and no operation is in flight.
@@ -112,14 +140,52 @@ public final class WorkloadRunner {
                 || subscribers.stream().anyMatch(ChannelSubscriber::isListening);
     }
 
+    /// Lets the clients that stay go on beyond the scenario's end, until [#endWindow].
+    public void extendWindow() {
+        isExtended = true;
+        staying.values().forEach(WorkloadClient::extendWindow);
+    }
+
+    /// Ends the time in which requests become due.
+    public void endWindow() {
+        for (var client : clients) if (client instanceof WorkloadClient own) own.endWindow();
+        for (Subscription open : openSubscriptions)
+            history.addSubscription(
+                    new Subscription(
+                            open.clientCount(),
+                            open.channels(),
+                            open.fromNanos(),
+                            isExtended ? nanos() : open.untilNanos()));
+        openSubscriptions.clear();
+    }
+
+    /// Returns whether a client can [#probe].
+    public boolean canProbe(int client) {
+        return staying.containsKey(client);
+    }
+
+    /// Returns whether a client that can probe still waits for a request of the window.
+    public boolean isWaitingForWindow() {
+        return staying.values().stream().anyMatch(WorkloadClient::isWaitingForWindow);
+    }
+
+    /// Lets the clients that stay send requests after the window, until [#finish].
+    ///
+    /// @param slowsDown true to send them ever more rarely, false to keep the workload's rate
+    public void probe(boolean slowsDown) {
+        staying.values().forEach(client -> client.probe(slowsDown));
+    }
+
     /// Brings the end of all workloads forward to now. Operations in flight may complete.
     public void finish() {
+        endWindow();
         clients.forEach(AbstractClient::finish);
         subscribers.forEach(ChannelSubscriber::finish);
     }
 
     /// Stops all clients. Operations in flight are recorded as unanswered.
     public void stop() {
+        endWindow();
         for (var client : clients) client.close();
         for (var subscriber : subscribers) subscriber.close();
         if (finalReader != null) finalReader.close();
@@ -179,26 +245,31 @@ public final class WorkloadRunner {
                         rng.get(),
                         rng.get());
         clients.add(client);
-
+        if (stays(workload)) {
+            client.stayAfterEnd();
+            staying.put(client.number(), client);
+        }
         return client;
     }
 
     private void addSubscribers(Workload workload, String suffix, long startNanos, long endNanos) {
         var channels = keys(OperationGenerators.names(workload, suffix));
-        history.addSubscription(
+        var subscription =
                 new Subscription(
                         workload.clients(),
                         channels.stream()
                                 .map(name -> new String(name, StandardCharsets.UTF_8))
                                 .toList(),
                         startNanos,
-                        endNanos));
+                        endNanos);
+        if (stays(workload)) openSubscriptions.add(subscription);
+        else history.addSubscription(subscription);
         for (int i = 0; i < workload.clients(); i++)
             subscribers.add(
                     new ChannelSubscriber(
                             nextClientNumber++,
                             channels,
-                            endNanos,
+                            endOfConsumers(workload, endNanos),
                             environment.with(workload.connection()),
                             history,
                             rng.get()));
@@ -220,7 +291,7 @@ public final class WorkloadRunner {
                             nextClientNumber++,
                             assigned,
                             startNanos,
-                            endNanos,
+                            endOfConsumers(workload, endNanos),
                             environment.with(workload.connection()),
                             history,
                             rng.get(),

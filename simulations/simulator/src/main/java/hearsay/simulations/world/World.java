@@ -599,12 +599,6 @@ public final class World implements AutoCloseable {
     public List<Doubt> doubts() {
         List<Doubt> doubts = new ArrayList<>(PlanDoubts.of(plan));
         queueOverflow().ifPresent(overflow -> doubts.add(Kind.NO_RESULT.of(overflow.describe())));
-        if (plan.heartbeatMode() == HeartbeatMode.FAST
-                && hosts.values().stream().anyMatch(host -> host.disk().wasSlowedDown()))
-            doubts.add(
-                    Kind.MODEL_DIFFERENCE.about(
-                            "heartbeats",
-                            "With fast heartbeats, a slow disk does not stall the saves of nodes.conf, as it does on real servers. Use heartbeats = exact."));
         rulesMonitor.ifPresent(monitor -> doubts.addAll(monitor.doubts()));
         for (Host host : hosts.values()) doubts.addAll(host.doubts());
         for (String name : unusedDurations())

@@ -4,7 +4,6 @@ import static hearsay.simulations.rerun.AdviceFixture.advice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.simulations.report.AnswerText;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;
@@ -57,7 +56,7 @@ class SecondRunsIT {
 
         assertThat(advice(first, OptionalInt.of(1)))
                 .containsPattern("Not tried within the budget .*write=2")
-                .doesNotContain("What helps");
+                .doesNotContain("What helps", "write=1");
         assertThat(advice(first, OptionalInt.of(0))).isEmpty();
     }
 
@@ -91,37 +90,18 @@ class SecondRunsIT {
     }
 
     @Test
-    void outage_at_the_end_is_followed_in_a_longer_run() {
-        String world =
-                "workloads = [{ kind = sets, rate = 20 }], lasts = 10s, world.node-timeout = 1s\n";
-
-        assertThat(advice(run(world + "faults = [{ at = 1s, crash = \"7000, 7003\" }]")))
-                .contains("In a longer run (--set lasts=30s), the outage does not end either.");
-    }
-
-    @Test
-    void outage_that_ends_in_a_longer_run_is_not_called_endless() {
-        var first =
-                run(
-                        "workloads = [{ kind = sets, rate = 20 }], lasts = 10s, world.node-timeout = 1s,"
-                                + " faults = [{ at = 1s, crash = \"7000, 7003\", for = 20s }]");
-
-        assertThat(advice(first)).contains("In a longer run (--set lasts=30s), the outage lasts ");
-        assertThat(AnswerText.of(first, false).toString())
-                .contains("outage lasts until the end")
-                .doesNotContain("does not end", "does not recover");
-    }
-
-    @Test
-    void undecided_limit_is_decided_in_a_longer_run() {
-        String text =
+    void advice_keeps_a_master_that_only_stalls() {
+        String stall =
                 """
-                workloads = [{ kind = sets, rate = 20 }], lasts = 3s, world.node-timeout = 1s
-                faults = [{ at = 2800ms, crash = 7000 }], limits = ["worst time without a synced replica < 5s"]
+                world { masters = 1, replicas = 1, sentinels { count = 3, down-after = 2s } }
+                world.redis-conf.enable-debug-command = yes, lasts = 8s
+                workloads = [{ kind = counters, clients = 2, rate = 2, reads = 0 }]
+                faults = [{ at = 1s, send = master, command = "DEBUG SLEEP 5" }]
                 """;
 
-        assertThat(advice(run(text)))
-                .containsPattern("In a longer run \\(--set lasts=9s\\), .* is exceeded");
+        assertThat(advice(run(stall)))
+                .contains("down-after=16s avoids the harm \"a master that had only stalled")
+                .doesNotContain("down-after=1s");
     }
 
     @Test

@@ -36,6 +36,7 @@ class DowntimeTest {
 
     private final List<Request> requests = new ArrayList<>();
     private final List<Vacancy> vacancies = new ArrayList<>();
+    private long stuckNanos = ShardHistory.OPEN;
 
     @Test
     void outage_that_only_requests_show_lies_between_its_failures_and_the_successes_around_them() {
@@ -59,6 +60,17 @@ class DowntimeTest {
         assertThat(longest().seen()).isLessThan(2);
 
         add(6000, 8000, UNANSWERED);
+        assertThat(longest().high()).isInfinite();
+    }
+
+    @Test
+    void last_failed_request_does_not_show_that_an_outage_cannot_end() {
+        stuckNanos = 22_000 * MILLI;
+        add(1000, 1001, OK);
+        add(19_000, 21_000, UNANSWERED);
+        assertThat(longest().isNever()).isFalse();
+
+        add(21_000, 23_000, UNANSWERED);
         assertThat(longest().isNever()).isTrue();
     }
 
@@ -105,7 +117,8 @@ class DowntimeTest {
     }
 
     private Reading longest(BlindSpots.Spot... spots) {
-        return new Downtime(TWENTY_SECONDS, vacancies, requests, _ -> false, List.of(spots))
+        return new Downtime(
+                        TWENTY_SECONDS, vacancies, requests, _ -> false, List.of(spots), stuckNanos)
                 .longest();
     }
 
