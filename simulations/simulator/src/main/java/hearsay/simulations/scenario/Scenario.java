@@ -1,6 +1,7 @@
 package hearsay.simulations.scenario;
 
 import hearsay.simulations.check.Invariants;
+import hearsay.simulations.check.MetricId;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.fault.ArgumentChecks;
 import hearsay.simulations.fault.Fault;
@@ -73,10 +74,25 @@ public record Scenario(
         ArgumentChecks.requirePositive("lasts", duration);
         ArgumentChecks.requireNonNegative("settles", settleTime);
         Objects.requireNonNull(seed);
+        // An availability depends on the length of the window, so its limit needs all of it.
+        if (expectations.criteria().limits().stream()
+                .anyMatch(limit -> limit.metric().equals(MetricId.AVAILABILITY)))
+            schedule = schedule.withoutEarlyEnd();
+        // Fast heartbeats would not wait for a node that saves its nodes.conf.
+        if (world.heartbeatMode() == HeartbeatMode.FAST
+                && Stream.concat(faults.stream(), expectations.faults())
+                        .anyMatch(each -> slowsDisk(each.fault())))
+            world = world.withHeartbeats(HeartbeatMode.EXACT);
         RunLengthLimits.check(
                 duration,
                 faults,
                 !expectations.steps().isEmpty() || schedule.healthyTime().isPresent());
+    }
+
+    private static boolean slowsDisk(Fault fault) {
+        return fault instanceof Fault.Random(var choices)
+                ? choices.stream().anyMatch(choice -> slowsDisk(choice.fault()))
+                : fault instanceof Fault.SlowDisk;
     }
 
     /// Creates a scenario without a fix.
@@ -289,7 +305,8 @@ public record Scenario(
         return expectations.criteria();
     }
 
-    /// Returns a copy that has the same runs and the same fix, and is judged in another way.
+    /// Returns a copy that has the same fix, and is judged in another way. Its runs are the same,
+    /// unless a limit decides when they end.
     public Scenario withCriteria(Criteria criteria) {
         return withExpectations(new Expectations(expectations.steps(), criteria));
     }

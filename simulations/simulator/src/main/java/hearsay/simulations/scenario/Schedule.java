@@ -49,6 +49,10 @@ public record Schedule(
         return hasSteps ? WorldAge.YOUNG : WorldAge.DRAWN;
     }
 
+    Schedule withoutEarlyEnd() {
+        return new Schedule(Optional.empty(), pairsFaults, cases, age);
+    }
+
     List<String> toLines() {
         List<String> lines = new ArrayList<>();
         healthyTime.ifPresent(time -> lines.add(ENDS_WHEN_HEALTHY + " = " + Quantities.of(time)));
