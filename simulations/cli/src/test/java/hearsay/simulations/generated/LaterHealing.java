@@ -49,7 +49,7 @@ final class LaterHealing {
     private static void checkEndlessOutage(Run run, Cli cli, Findings findings) {
         Draft draft = run.draft();
         // Further faults could end the outage.
-        if (!run.answer().endsInOutage() || draft.has("^fault = (on|every|from) =")) return;
+        if (!run.answer().endsInOutage() || draft.has("^fault = (on|every|between) =")) return;
         String lasts = "lasts = " + ((int) run.end() + EXTRA_SECONDS) + "s";
         Answer longer = cli.ask(draft.with(lasts), List.of());
         findings.requireEqual("endless outage in a longer run", true, longer.endsInOutage());

@@ -65,7 +65,7 @@ final class ReferenceRun {
     private static void compare(Draft draft, Answer answer, Cli cli, Findings findings) {
         double end = Math.max(draft.lasts(), answer.windowEnd());
         // In a window that an operation has extended, only the reference has further faults.
-        if (end > draft.lasts() && draft.has("^fault = (on|every|from) =")) return;
+        if (end > draft.lasts() && draft.has("^fault = (on|every|between) =")) return;
         Draft longer =
                 draft.with("lasts = " + (end + EXTRA_SECONDS) + "s")
                         .with("workload.until = " + draft.seconds("workload.until", end) + "s")

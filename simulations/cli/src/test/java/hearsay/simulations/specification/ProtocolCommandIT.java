@@ -365,13 +365,13 @@ class ProtocolCommandIT {
     }
 
     @Test
-    void unfinished_operation_is_named() throws IOException {
+    void operation_goes_on_after_the_last_step() throws IOException {
         assertThat(
                         check(
                                 writeTest(
                                         "steps = [{ rolling-restart = all }, { never = elected, for = 1s }]")))
                 .isZero();
-        assertThat(output.toString()).contains("the rolling restart was unfinished");
+        assertThat(output.toString()).doesNotContain("the rolling restart was");
     }
 
     @Test

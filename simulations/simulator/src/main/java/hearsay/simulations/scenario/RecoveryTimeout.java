@@ -29,6 +29,9 @@ record RecoveryTimeout(Scenario scenario, FaultScheduler faults) {
     /// The longest pause of a kubelet before it restarts a container.
     private static final Duration MAX_BACK_OFF = Duration.ofMinutes(5);
 
+    /// `kubectl drain` repeats a refused eviction every 5 s, so this covers two more attempts.
+    private static final Duration RETRY_TIME = Duration.ofSeconds(12);
+
     /// Linux retransmits for 924.6 s before it gives up a connection.
     private static final Duration TCP_TIMEOUT = Duration.ofSeconds(925);
 
@@ -75,6 +78,11 @@ record RecoveryTimeout(Scenario scenario, FaultScheduler faults) {
                 .plus(ofData())
                 .plus(world.platform().kubernetes().map(this::ofProbes).orElse(Duration.ZERO))
                 .plus(backsOff ? MAX_BACK_OFF : Duration.ZERO);
+    }
+
+    /// Returns the timeout for the next step of a rolling update or a drain, if all pods are ready.
+    Duration ofReadyPods() {
+        return scenario.world().platform().kubernetes().orElseThrow().minReady().plus(RETRY_TIME);
     }
 
     /// A node may have to save its data, to load it, and to get it again from its master.

@@ -7,8 +7,10 @@ import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.nemesis.FaultScheduler.Attempt;
 import hearsay.simulations.testbed.OperationState;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /// Decides for how long the window goes on after `lasts`, in any runtime: until every operation has
@@ -25,6 +27,7 @@ public final class WindowExtension {
     /// The things that change while an operation advances.
     private record Progress(List<OperationState> states, long deletedPodCount) {}
 
+    private final Scenario scenario;
     private final FaultScheduler faults;
     private final RecoveryTimeout timeout;
     private final Supplier<List<EventLogEntry>> entries;
@@ -32,22 +35,25 @@ public final class WindowExtension {
     private long progressNanos;
     private long nextLookNanos;
 
+    /// Under a capacity, the service needs some time after an operation to show that it recovers.
+    private long minEndNanos;
+
     /// @param entries returns the event log so far
     public WindowExtension(
             Scenario scenario, FaultScheduler faults, Supplier<List<EventLogEntry>> entries) {
+        this.scenario = scenario;
         this.faults = faults;
         this.entries = entries;
         timeout = new RecoveryTimeout(scenario, faults);
     }
 
-    /// Operations that random faults begin may come at any time, so no run waits for them.
     public boolean goesOn(long nowNanos) {
         List<Map.Entry<Attempt, OperationState>> unfinished =
                 faults.operations().entrySet().stream()
-                        .filter(each -> !(each.getKey().scheduled().fault() instanceof Fault.Random))
-                        .filter(each -> each.getValue().status() == OperationState.Status.UNFINISHED)
+                        .filter(each -> isAwaited(each.getKey(), each.getValue()))
                         .toList();
-        if (unfinished.isEmpty()) return false;
+        if (unfinished.isEmpty()) return nowNanos < minEndNanos;
+        if (scenario.world().hasCapacity()) minEndNanos = nowNanos + EarlyEnd.RECOVERY_NANOS;
         if (nowNanos < nextLookNanos) return true;
         nextLookNanos = nowNanos + LOOK_NANOS;
         List<EventLogEntry> log = entries.get();
@@ -57,11 +63,31 @@ public final class WindowExtension {
                         log.stream().filter(each -> each.is(PlatformEvents.POD_DELETED)).count());
         if (!latest.equals(progress) || faults.hasExpiringFault()) progressNanos = nowNanos;
         progress = latest;
-        Duration allowed =
-                unfinished.stream()
-                        .map(each -> pausesOf(each.getKey().injection().fault()))
-                        .reduce(timeout.ofNodes(log), Duration::plus);
-        return nowNanos - progressNanos < allowed.toNanos();
+        return unfinished.stream()
+                .map(each -> longestStepOf(each.getKey().injection().fault(), log))
+                .anyMatch(time -> nowNanos - progressNanos < time.toNanos());
+    }
+
+    /// Operations that random faults begin may come at any time, so no run waits for them.
+    private static boolean isAwaited(Attempt attempt, OperationState state) {
+        return state.status() == OperationState.Status.UNFINISHED
+                && !(attempt.scheduled().fault() instanceof Fault.Random);
+    }
+
+    private Duration longestStepOf(Fault operation, List<EventLogEntry> log) {
+        // While all pods are ready, an operation on them waits for no node.
+        if (operation instanceof Fault.OnPods && areAllPodsReady(log)) return timeout.ofReadyPods();
+        return timeout.ofNodes(log).plus(pausesOf(operation));
+    }
+
+    private static boolean areAllPodsReady(List<EventLogEntry> log) {
+        Set<String> unready = new HashSet<>(); // never iterated
+        for (EventLogEntry entry : log) {
+            if (entry.is(PlatformEvents.POD_READY)) unready.remove(entry.source());
+            else if (entry.is(PlatformEvents.POD_UNREADY) || entry.is(PlatformEvents.POD_DELETED))
+                unready.add(entry.source());
+        }
+        return unready.isEmpty();
     }
 
     /// Returns the time for which an operation may wait on purpose between two of its steps.

@@ -60,13 +60,13 @@ class DecisionsIT {
             delimiter = '|',
             textBlock =
                     """
-                    UNDECIDED | rolling restart was unfinished | worst outage < 1s | faults = [{ at = 1s, rolling-restart = all, gap = 30s }]
+                    VIOLATED  | LIMIT EXCEEDED | worst outage < 1s | faults = [{ at = 1s, rolling-restart = all, gap = 8s }]
                     UNDECIDED | upgrade was stopped | worst outage < 1s | world { version = redis-7.4, redis-conf.appendonly = yes }, faults = [{ at = 1s, rolling-restart = all, version = valkey-9.1, gap = 1s }]
                     UNDECIDED | had to skip | worst outage < 1s | faults = [{ at = 1s, crash = 7003, for = 9s }, { at = 2s, rolling-restart = 7003 }]
                     VIOLATED  | LIMIT EXCEEDED | worst outage < 1s | lasts = 40s, world { masters = 2, sentinels.count = 3 }, faults = [{ at = 1s, isolate = 7001, clients = with-others, for = 5s }, { at = 9s, isolate = 7002, for = 200ms }]
-                    UNDECIDED | reshard was unfinished | worst outage < 1s | faults = [{ at = 19s, reshard = 7001, slots = 0-5000 }]
+                    PASSED    | Limit met | worst outage < 1s | faults = [{ at = 19900ms, reshard = 7001, slots = 0-500 }]
                     UNDECIDED | drain was unfinished | worst outage < 1s | world.kubernetes.budget.max-unavailable = 0, faults = [{ at = 1s, drain = 7001 }]
-                    UNDECIDED | drain was unfinished | worst outage < 1s | settles = 30s, world.kubernetes.start-delay = 5s, faults = [{ at = 17s, drain = 7003 }]
+                    PASSED    | Limit met | worst outage < 1s | settles = 30s, world.kubernetes.start-delay = 5s, faults = [{ at = 17s, drain = 7003 }]
                     PASSED    | Limit met | worst outage < 1s | world.kubernetes {}, faults = [{ at = 1s, drain = 7003 }]
                     PASSED    | Limit met | worst outage < 1s | lasts = 1h, ends-when-healthy = 1s, faults = [{ at = 1s, rolling-restart = all, failover-first = yes, gap = 0s }]
                     PASSED    | Limit met | max failovers = 1 | lasts = 1h, ends-when-healthy = 1s, world { masters = 1, replicas = 2, sentinels { count = 3, down-after = 5s } }, faults = [{ at = 1s, rolling-restart = all, failover-first = yes }]

@@ -249,7 +249,6 @@ class OutcomeReportIT {
                     replicas = 1 | { at = 1s, send = all sentinels, command = "ACL SETUSER default -sentinel" } | 3 Sentinels found 7000 down
                     replicas = 1 | { at = 1s, isolate = all sentinels to all sentinels } | 3 Sentinels found 7000 down
                     sentinels.quorum = 1 | { at = 1s, crash = "26379, 26380" } | which is twice the failover-timeout
-                    replicas = 1 | { at = 1s, pause = all sentinels, for = 3s } | were in TILT mode
                     kubernetes.announce = hostname | { at = 2s, failed-lookup = 7000, takes = 3s } | slow DNS lookups
                     """)
     void missed_failover_names_the_step_at_which_the_sentinels_stopped(
@@ -265,11 +264,23 @@ class OutcomeReportIT {
     }
 
     @Test
+    void missed_failover_names_the_tilt_mode_that_a_master_has_outlasted() throws Exception {
+        assertThat(
+                        answerTo(
+                                """
+                                world { masters = 1, sentinels.count = 3, replicas = 1 }
+                                faults = [{ at = 1s, pause = all sentinels, for = 3s }, { at = 2s, crash = 7000, for = 20s }]
+                                """))
+                .contains("were in TILT mode");
+    }
+
+    @Test
     void clients_in_tcp_backoff_are_not_called_a_refusing_shard() throws Exception {
         assertThat(
                         answerTo(
                                 "world.standalone = yes, faults = [{ at = 1s, power-cut = 7000, for = 15s }]"))
-                .contains("they still cannot write", "although it has a running master");
+                .contains("Clients cannot write to the service for")
+                .doesNotContain("refuses writes");
     }
 
     @Test

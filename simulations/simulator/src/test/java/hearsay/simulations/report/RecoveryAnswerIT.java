@@ -11,6 +11,7 @@ import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.recovery.RecoverySummary;
+import hearsay.simulations.rerun.AdviceFixture;
 import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.QuickScenario;
@@ -151,7 +152,7 @@ class RecoveryAnswerIT {
             textBlock =
                     """
                     kubernetes.pre-stop = sleep 15s | delete-pod = 7000    | the run has none
-                    kubernetes.min-ready = 20s      | rolling-update = all | is unfinished
+                    kubernetes.budget.max-unavailable = 0 | drain = 7000   | is unfinished
                     standalone = yes | send = 7000, command = DBSIZE, takes = 10500ms | after the last fault
                     """)
     void a_fault_is_not_over_when_it_has_been_ordered(String world, String fault, String reason) {
@@ -201,7 +202,9 @@ class RecoveryAnswerIT {
 
         assertThat(answer(run))
                 .contains("The service stays down", "At half the capacity the service stays down");
-        assertThat(advice(run)).contains("retry.attempts=1").doesNotContain("world.replicas");
+        assertThat(AdviceFixture.tried(run))
+                .contains("retry.attempts=1")
+                .doesNotContain("world.replicas");
     }
 
     @Test

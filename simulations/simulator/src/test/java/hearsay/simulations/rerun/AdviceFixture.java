@@ -18,6 +18,12 @@ public final class AdviceFixture {
         return advice(VariantResults.of(List.of(result)), OptionalInt.empty());
     }
 
+    /// Returns the advice, and the further second runs that `--all` lists.
+    public static String tried(RunResult result) {
+        var findings = answer(VariantResults.of(List.of(result)), OptionalInt.empty()).findings();
+        return findings.advice() + "\n" + findings.details();
+    }
+
     static String advice(VariantResults first, OptionalInt budget) {
         return String.join("\n", answer(first, budget).findings().advice());
     }

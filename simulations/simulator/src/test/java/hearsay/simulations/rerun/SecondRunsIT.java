@@ -56,7 +56,7 @@ class SecondRunsIT {
 
         assertThat(advice(first, OptionalInt.of(1)))
                 .containsPattern("Not tried within the budget .*write=2")
-                .doesNotContain("What helps", "write=1");
+                .doesNotContain("What helps");
         assertThat(advice(first, OptionalInt.of(0))).isEmpty();
     }
 

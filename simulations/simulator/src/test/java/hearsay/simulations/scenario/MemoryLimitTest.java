@@ -314,8 +314,7 @@ class MemoryLimitTest {
                         "faults = [{ at = 1s, reshard = 7001, slots = 0-99 }]");
 
         assertThat(ScenarioFixture.answer(result))
-                .contains("reshard was unfinished", "OOM command")
-                .doesNotContain("needs more time");
+                .contains("reshard was stopped", "OOM command");
     }
 
     @Test

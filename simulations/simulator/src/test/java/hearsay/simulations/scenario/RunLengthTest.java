@@ -12,18 +12,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RunLengthTest {
     private static final long SECOND = 1_000_000_000;
+    private static final String LOAD =
+            "lasts = 4s, workloads = [{ kind = sets, reads = 0, rate = 20, clients = 2, timeout = 1s }]\n";
 
     private static RunResult run(String text) {
-        String defaults =
-                """
-                about = test, lasts = 4s, world.redis-conf.repl-diskless-sync-delay = 0
-                workloads = [{ kind = sets, reads = 0, rate = 20, clients = 2, timeout = 1s }]
-                """;
-        return ScenarioRun.of(QuickScenario.read(defaults + text, "test.conf", new TreeMap<>()), 1);
+        String common = "about = test, world.redis-conf.repl-diskless-sync-delay = 0\n";
+        return ScenarioRun.of(QuickScenario.read(common + text, "test.conf", new TreeMap<>()), 1);
     }
 
     private static RunResult runStandalone(String text) {
-        return run("world { standalone = yes, replicas = 0 }\n" + text);
+        return run(LOAD + "world { standalone = yes, replicas = 0 }\n" + text);
     }
 
     private static Reading outageOf(RunResult run) {
@@ -69,7 +67,8 @@ class RunLengthTest {
         RunResult run =
                 run(
                         """
-                        world.node-timeout = 1s, faults = [{ at = 1s, isolate = 7003, clients = both-sides }]
+                        lasts = 4s, world.node-timeout = 1s
+                        faults = [{ at = 1s, isolate = 7003, clients = both-sides }]
                         workloads = [{ kind = sets, reads = 0, clients = 2, rate = 60, arrivals = independent, timeout = 1s }]
                         """);
 
@@ -79,12 +78,8 @@ class RunLengthTest {
 
     @Test
     void window_lasts_until_an_operation_has_ended() {
-        RunResult run =
-                run(
-                        """
-                        world { standalone = yes, replicas = 1 }
-                        faults = [{ at = 1s, rolling-restart = all, gap = 20s }]
-                        """);
+        String restart = "faults = [{ at = 1s, rolling-restart = all, gap = 20s }]";
+        RunResult run = run(LOAD + "world { standalone = yes, replicas = 1 }, " + restart);
 
         assertThat(run.operations()).singleElement().matches(OperationResult::isCompleted);
         assertThat(run.service().dueCount()).isGreaterThan(20 * 20);
@@ -106,9 +101,9 @@ class RunLengthTest {
     @Test
     void run_does_not_wait_for_the_backlog_of_a_service_that_stays_down() {
         RunResult run =
-                runStandalone(
+                run(
                         """
-                        lasts = 12s, world.capacity.durations.sadd = 1m
+                        lasts = 12s, world { standalone = yes, replicas = 0, capacity.durations.sadd = 1m }
                         workloads = [{ kind = sets, reads = 0, rate = 20, clients = 2, arrivals = independent }]
                         """);
 

@@ -67,7 +67,9 @@ record DoubtExample(String text, int seeds, Optional<String> server, boolean isS
                             PAIR
                                     + "workloads = [{ kind = sets, until = 1s }], faults = [{ at = 500ms, pause = 7001, for = 10ms }, { at = 1500ms, pause = 7000, for = 10ms }]");
             case INCOMPLETE_OPERATION ->
-                    of(SHARD + "faults = [{ at = 1900ms, rolling-restart = all }]");
+                    of(
+                            SHARD
+                                    + "world.kubernetes.budget.max-unavailable = 0, faults = [{ at = 1s, drain = 7000 }]");
             case INCONCLUSIVE_RUN ->
                     new DoubtExample(
                             PAIR

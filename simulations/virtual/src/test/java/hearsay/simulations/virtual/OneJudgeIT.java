@@ -50,8 +50,8 @@ class OneJudgeIT {
     private static final String FAILOVER = CLIENTS + "faults = [{ at = 1s, crash = 7000 }]";
     private static final String ENDLESS_OUTAGE =
             CLIENTS + "faults = [{ at = 1s, crash = \"7000, 7003\" }]";
-    private static final String UNFINISHED_RESTART =
-            "world { memory = 1gb, data = 20mb, kubernetes {} }, faults = [{ at = 1s, rolling-restart = all, gap = 30s }]";
+    private static final String BLOCKED_DRAIN =
+            "world { memory = 1gb, data = 20mb, kubernetes.budget.max-unavailable = 0 }, faults = [{ at = 1s, drain = 7000 }]";
     private static final String CAPACITY =
             "world { masters = 1, capacity = 100 }, workloads = [{ kind = counters, rate = 10, retry.attempts = 2 }]";
     private static final String UNSEEN_FAULT =
@@ -73,7 +73,7 @@ class OneJudgeIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {FAILOVER, ENDLESS_OUTAGE, UNFINISHED_RESTART, CAPACITY, UNSEEN_FAULT})
+    @ValueSource(strings = {FAILOVER, ENDLESS_OUTAGE, BLOCKED_DRAIN, CAPACITY, UNSEEN_FAULT})
     void limit_claim_java_json_and_csv_agree_on_every_metric(String text) throws IOException {
         Path file = write(text);
         Path out = directory.resolve("out");
@@ -211,7 +211,7 @@ class OneJudgeIT {
         var output =
                 CommandOutput.of(
                         new SimCommand(),
-                        write(UNFINISHED_RESTART),
+                        write(BLOCKED_DRAIN),
                         "--sweep=world.memory=1gb,2gb",
                         "--seeds=1");
 
