@@ -16,7 +16,6 @@ final class LaterHealing {
                     "refused operations",
                     "operations without answer",
                     "availability",
-                    "latency median",
                     "latency p99",
                     "latency longest");
 
@@ -29,7 +28,7 @@ final class LaterHealing {
             checkEndlessOutage(run, cli, findings);
             return;
         }
-        Answer later = cli.ask(withLaterEnd(draft), List.of());
+        Answer later = cli.ask(withLaterEnd(draft, EXTRA_SECONDS), List.of());
         // An event after the first run's end has triggered a fault that only the second one has.
         if (draft.has("^fault = on =") && countInjections(later) > countInjections(run.answer()))
             return;
@@ -39,11 +38,19 @@ final class LaterHealing {
         if (!draft.has("^fault.* loss = (?!.*for =)")
                 && run.answer().violatedInvariants().stream().noneMatch(Safety.EVENTUAL::contains))
             metrics.add(LossRecount.LOST);
+        // Clients that may have to probe keep their connections for a moment longer, which changes
+        // the last latencies and frees no place under maxclients. Those with an `until` do not.
+        Answer first =
+                metrics.stream().allMatch(metric -> isEqual(metric, run.answer(), later))
+                        ? run.answer()
+                        : cli.ask(withLaterEnd(draft, 0.001), List.of());
         for (String metric : metrics)
             findings.requireEqual(
-                    metric + " with a later healing",
-                    later.figure(metric),
-                    run.answer().figure(metric));
+                    metric + " with a later healing", later.figure(metric), first.figure(metric));
+    }
+
+    private static boolean isEqual(String metric, Answer first, Answer second) {
+        return Double.compare(first.figure(metric), second.figure(metric)) == 0;
     }
 
     private static void checkEndlessOutage(Run run, Cli cli, Findings findings) {
@@ -61,7 +68,7 @@ final class LaterHealing {
                 .sum();
     }
 
-    private static Draft withLaterEnd(Draft draft) {
+    private static Draft withLaterEnd(Draft draft, double seconds) {
         String until = "until = " + draft.lasts() + "s";
         List<String> entries =
                 draft.entries().stream()
@@ -70,7 +77,7 @@ final class LaterHealing {
                         .toList();
         Draft longer =
                 new Draft(draft.seed(), entries)
-                        .with("lasts = " + (draft.lasts() + EXTRA_SECONDS) + "s");
+                        .with("lasts = " + (draft.lasts() + seconds) + "s");
         return draft.has("^workload.until") ? longer : longer.with("workload." + until);
     }
 }

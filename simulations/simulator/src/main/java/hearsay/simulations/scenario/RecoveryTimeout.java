@@ -32,6 +32,9 @@ record RecoveryTimeout(Scenario scenario, FaultScheduler faults) {
     /// `kubectl drain` repeats a refused eviction every 5 s, so this covers two more attempts.
     private static final Duration RETRY_TIME = Duration.ofSeconds(12);
 
+    /// A machine that returns gets the next retransmission within this time.
+    private static final Duration MAX_RETRANSMISSION_PAUSE = Duration.ofSeconds(120);
+
     /// Linux retransmits for 924.6 s before it gives up a connection.
     private static final Duration TCP_TIMEOUT = Duration.ofSeconds(925);
 
@@ -58,6 +61,8 @@ record RecoveryTimeout(Scenario scenario, FaultScheduler faults) {
 
     /// Returns the further time for which clients may wait on a connection to a silent machine.
     Duration ofDeadConnections() {
+        if (!hasInjected(RecoveryTimeout::silencesMachine)) return Duration.ZERO;
+        // Hearsay's own client leaves a master that has been replaced, but a library may not.
         boolean keepsThem =
                 scenario.workloads().stream()
                         .map(Workload::connection)
@@ -65,9 +70,7 @@ record RecoveryTimeout(Scenario scenario, FaultScheduler faults) {
                                 each.library().isPresent()
                                         && each.isShared()
                                         && each.socketTimeout().isEmpty());
-        return keepsThem && hasInjected(RecoveryTimeout::silencesMachine)
-                ? TCP_TIMEOUT
-                : Duration.ZERO;
+        return keepsThem ? TCP_TIMEOUT : MAX_RETRANSMISSION_PAUSE;
     }
 
     /// Returns the timeout for a recovery of the nodes, as after the final healing.
