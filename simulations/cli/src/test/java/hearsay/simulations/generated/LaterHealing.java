@@ -5,6 +5,9 @@ import java.util.List;
 
 /// Repeats a scenario with clients that stop at the same time, while its faults go on. The moment
 /// of the final healing must change nothing that the clients got.
+///
+/// A run that has gone on after `lasts` is compared with one whose clients go on too. An outage that
+/// cannot end must not end there.
 final class LaterHealing {
     private static final int EXTRA_SECONDS = 30;
     private static final List<String> CLIENT_METRICS =
@@ -13,7 +16,6 @@ final class LaterHealing {
                     "refused operations",
                     "operations without answer",
                     "availability",
-                    "latency median",
                     "latency p99",
                     "latency longest");
 
@@ -22,23 +24,42 @@ final class LaterHealing {
     static void check(Run run, Cli cli, Findings findings) {
         Draft draft = run.draft();
         if (draft.mayEndEarly()) return;
-        Answer later = cli.ask(withLaterEnd(draft), List.of());
+        if (run.hasOvertime()) {
+            checkEndlessOutage(run, cli, findings);
+            return;
+        }
+        Answer later = cli.ask(withLaterEnd(draft, EXTRA_SECONDS), List.of());
         // An event after the first run's end has triggered a fault that only the second one has.
         if (draft.has("^fault = on =") && countInjections(later) > countInjections(run.answer()))
             return;
         List<String> metrics = new ArrayList<>(CLIENT_METRICS);
-        // An operation that the healing cut short has done less harm, and a world that never comes
-        // to rest goes on losing writes. The answer says both.
+        // A world that never comes to rest goes on losing writes, and the answer says so.
         // Packet loss that goes on can cause a failover at any later time.
         if (!draft.has("^fault.* loss = (?!.*for =)")
-                && !run.answer().text().contains("incomplete-operation")
                 && run.answer().violatedInvariants().stream().noneMatch(Safety.EVENTUAL::contains))
             metrics.add(LossRecount.LOST);
+        // Clients that may have to probe keep their connections for a moment longer, which changes
+        // the last latencies and frees no place under maxclients. Those with an `until` do not.
+        Answer first =
+                metrics.stream().allMatch(metric -> isEqual(metric, run.answer(), later))
+                        ? run.answer()
+                        : cli.ask(withLaterEnd(draft, 0.001), List.of());
         for (String metric : metrics)
             findings.requireEqual(
-                    metric + " with a later healing",
-                    later.figure(metric),
-                    run.answer().figure(metric));
+                    metric + " with a later healing", later.figure(metric), first.figure(metric));
+    }
+
+    private static boolean isEqual(String metric, Answer first, Answer second) {
+        return Double.compare(first.figure(metric), second.figure(metric)) == 0;
+    }
+
+    private static void checkEndlessOutage(Run run, Cli cli, Findings findings) {
+        Draft draft = run.draft();
+        // Further faults could end the outage.
+        if (!run.answer().endsInOutage() || draft.has("^fault = (on|every|between) =")) return;
+        String lasts = "lasts = " + ((int) run.end() + EXTRA_SECONDS) + "s";
+        Answer longer = cli.ask(draft.with(lasts), List.of());
+        findings.requireEqual("endless outage in a longer run", true, longer.endsInOutage());
     }
 
     private static long countInjections(Answer answer) {
@@ -47,7 +68,7 @@ final class LaterHealing {
                 .sum();
     }
 
-    private static Draft withLaterEnd(Draft draft) {
+    private static Draft withLaterEnd(Draft draft, double seconds) {
         String until = "until = " + draft.lasts() + "s";
         List<String> entries =
                 draft.entries().stream()
@@ -56,7 +77,7 @@ final class LaterHealing {
                         .toList();
         Draft longer =
                 new Draft(draft.seed(), entries)
-                        .with("lasts = " + (draft.lasts() + EXTRA_SECONDS) + "s");
+                        .with("lasts = " + (draft.lasts() + seconds) + "s");
         return draft.has("^workload.until") ? longer : longer.with("workload." + until);
     }
 }
