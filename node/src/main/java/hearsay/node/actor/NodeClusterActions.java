@@ -92,6 +92,7 @@ public final class NodeClusterActions implements ClusterActions {
     @Override
     public void dropAllKeys() {
         server.keyspaces().clear();
+        server.dataset().observer().onDataDropped();
         server.dataset().resizeDeclared(0);
     }
 

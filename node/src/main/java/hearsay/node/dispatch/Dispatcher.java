@@ -65,7 +65,7 @@ public final class Dispatcher implements RequestRunner {
     private long lastAttackLogMillis;
 
     private @Nullable HiddenCommand hiddenCommand;
-    private Command.@Nullable Handler writeInterceptor;
+    private Command.@Nullable Handler callInterceptor;
 
     private record HiddenCommand(String name, Function<Arguments, byte[]> handler) {}
 
@@ -136,10 +136,10 @@ public final class Dispatcher implements RequestRunner {
         hiddenCommand = new HiddenCommand(name, handler);
     }
 
-    /// Lets a simulation inspect the data before and after each write command, also in transactions
-    /// and scripts. The interceptor must call the command's own handler.
-    public void interceptWrites(Command.Handler interceptor) {
-        writeInterceptor = interceptor;
+    /// Lets a simulation inspect the data before and after each command, also in transactions and
+    /// scripts. The interceptor must call the command's own handler.
+    public void interceptCalls(Command.Handler interceptor) {
+        callInterceptor = interceptor;
     }
 
     /// Serves every complete request that the session has sent, until it blocks or is closed.
@@ -198,7 +198,7 @@ public final class Dispatcher implements RequestRunner {
         long before = server.changes().count();
         server.propagation().begin();
         try {
-            if (writeInterceptor != null && command.is(Flag.WRITE)) writeInterceptor.handle(call);
+            if (callInterceptor != null) callInterceptor.handle(call);
             else command.handler().handle(call);
             call.applyChangeCount(before);
         } catch (CommandError error) {

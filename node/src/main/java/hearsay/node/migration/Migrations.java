@@ -131,6 +131,7 @@ public final class Migrations implements Component {
             // The key may have been replaced or removed since; delete only the entry that was sent.
             if (db.lookupForRemoval(key, 0, key.length) != entry) continue;
             db.remove(entry);
+            server.dataset().observer().onKeyGivenUp(key);
             db.signalModified(entry, EventClass.GENERIC, "del");
             args.add(key);
         }

@@ -48,7 +48,7 @@ public interface DeclaredData {
     default void importSlots(SlotSet slots, NodeId source) {}
 
     /// Called when the node has evicted declared keys.
-    default void onEvicted() {}
+    default void onEvicted(long keyCount) {}
 
     /// Returns how many bytes of stored keys take time as declared bytes do: all or none.
     default long timed(long storedBytes) {

@@ -106,4 +106,9 @@ public interface Machine {
     default DeclaredData declaredData() {
         return DeclaredData.NONE;
     }
+
+    /// Returns the current observer of the node's data, which may change while the node runs.
+    default DataObserver dataObserver() {
+        return DataObserver.NONE;
+    }
 }

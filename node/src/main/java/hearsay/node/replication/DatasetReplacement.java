@@ -5,6 +5,7 @@ import hearsay.node.keyspace.Keyspaces;
 import hearsay.node.keyspace.ValueSettings;
 import hearsay.node.port.DeclaredData;
 import hearsay.node.port.Log;
+import hearsay.node.port.Machine;
 import hearsay.node.script.Functions;
 import hearsay.node.server.KeyspaceChangeDispatcher;
 import hearsay.node.server.TurnClock;
@@ -20,6 +21,7 @@ final class DatasetReplacement {
     private final TurnClock clock;
     private final Functions functions;
     private final Replicas replicas;
+    private final Machine machine;
     private final DeclaredData declared;
     private final Supplier<SnapshotFiles> files;
     private @Nullable Membership membership;
@@ -36,9 +38,10 @@ final class DatasetReplacement {
             TurnClock clock,
             Functions functions,
             Replicas replicas,
-            DeclaredData declared,
+            Machine machine,
             Supplier<SnapshotFiles> files) {
-        this.declared = declared;
+        this.machine = machine;
+        declared = machine.declaredData();
         this.keyspaces = keyspaces;
         this.changes = changes;
         this.clock = clock;
@@ -107,6 +110,7 @@ final class DatasetReplacement {
         replicas.disconnectAll();
         replicas.stream().discardBacklog();
         keyspaces.clear();
+        machine.dataObserver().onDataDropped();
         declared.setBytes(0);
     }
 

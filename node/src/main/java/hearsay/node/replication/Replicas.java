@@ -84,7 +84,7 @@ public final class Replicas implements ReplicationStream.StreamForwarder {
         this.server = server;
         this.listener = listener;
         declaredWrites = new DeclaredWrites(server.environment().machine().declaredData());
-        stream = new ReplicationStream(server.environment().random(), server.settings(), this);
+        stream = new ReplicationStream(server.environment(), server.settings(), this);
         syncs = new FullSyncScheduler(server, functions, this, files, streamDatabase);
         noReplicasSinceMillis = server.nowMillis();
     }

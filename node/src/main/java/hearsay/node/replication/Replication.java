@@ -87,7 +87,7 @@ public final class Replication implements TurnComponent.Sending {
                         server.clock(),
                         functions,
                         replicas,
-                        server.environment().machine().declaredData(),
+                        server.environment().machine(),
                         this::files);
         role =
                 new NodeRole(

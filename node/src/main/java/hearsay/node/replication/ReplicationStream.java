@@ -2,6 +2,8 @@ package hearsay.node.replication;
 
 import hearsay.node.config.Settings;
 import hearsay.node.persistence.CommandWriter;
+import hearsay.node.port.Environment;
+import hearsay.node.port.Machine;
 import hearsay.node.resp.Arguments;
 import hearsay.node.server.Propagation;
 import java.util.random.RandomGenerator;
@@ -29,6 +31,7 @@ public final class ReplicationStream {
     }
 
     private final RandomGenerator random;
+    private final Machine machine;
     private final Settings settings;
     private final StreamForwarder forwarder;
     private ReplicationHistory history;
@@ -47,8 +50,9 @@ public final class ReplicationStream {
 
     private final CommandWriter commands = new CommandWriter(this::append);
 
-    ReplicationStream(RandomGenerator random, Settings settings, StreamForwarder forwarder) {
-        this.random = random;
+    ReplicationStream(Environment environment, Settings settings, StreamForwarder forwarder) {
+        random = environment.random();
+        machine = environment.machine();
         this.settings = settings;
         this.forwarder = forwarder;
         history = ReplicationHistory.generate(random);
@@ -146,6 +150,7 @@ public final class ReplicationStream {
     /// Adopts the master's ID and offset after a full sync.
     void adopt(String masterId, long offset) {
         history = ReplicationHistory.of(masterId);
+        machine.dataObserver().onSynced(history.id(), offset);
         isResumable = true;
         offsetWithoutBacklog = offset;
         if (backlog == null) {
@@ -170,6 +175,7 @@ public final class ReplicationStream {
     ///   which its replicas can switch with a partial resync
     void resume(String id, long offset, int database, boolean keepFollowing) {
         var previous = ReplicationHistory.of(id);
+        machine.dataObserver().onResumed(previous.id(), offset);
         history = keepFollowing ? previous : previous.shift(offset, random);
         isResumable = keepFollowing;
         resumedDatabase = database;
@@ -182,6 +188,7 @@ public final class ReplicationStream {
     void shiftReplicationId() {
         isResumable = false;
         history = history.shift(offset(), random);
+        machine.dataObserver().onStreamContinued(history.id(), history.secondId(), offset());
         resetSelectedDatabase();
     }
 

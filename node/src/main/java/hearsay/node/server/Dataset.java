@@ -1,7 +1,11 @@
 package hearsay.node.server;
 
+import hearsay.gossip.model.NodeId;
+import hearsay.gossip.model.SlotSet;
 import hearsay.node.keyspace.Keyspaces;
+import hearsay.node.port.DataObserver;
 import hearsay.node.port.DeclaredData;
+import hearsay.node.port.Machine;
 import hearsay.node.resp.Arguments;
 
 /// The size of a node's data: its stored keys, and the [data that a simulation
@@ -16,6 +20,7 @@ public final class Dataset {
     /// @param declaredWriteMillis the time for which the node has taken declared writes
     public record Fork(int number, long dataBytes, long storedWrites, long declaredWriteMillis) {}
 
+    private final Machine machine;
     private final DeclaredData declared;
     private final Keyspaces keyspaces;
     private final KeyspaceChangeDispatcher changes;
@@ -27,14 +32,19 @@ public final class Dataset {
     private double declaredWrites;
 
     Dataset(
-            DeclaredData declared,
+            Machine machine,
             Keyspaces keyspaces,
             KeyspaceChangeDispatcher changes,
             Propagation propagation) {
         this.propagation = propagation;
-        this.declared = declared;
+        this.machine = machine;
+        declared = machine.declaredData();
         this.keyspaces = keyspaces;
         this.changes = changes;
+    }
+
+    public DataObserver observer() {
+        return machine.dataObserver();
     }
 
     public long declaredBytes() {
@@ -71,12 +81,18 @@ public final class Dataset {
         declared.flush();
     }
 
+    /// Accounts for the slots that this node claims at the end of their migration.
+    public void importSlots(SlotSet slots, NodeId source) {
+        observer().onSlotsClaimed(slots, source);
+        declared.importSlots(slots, source);
+    }
+
     /// Evicts declared keys until `bytes` are free or none is left, and returns their number.
     long evictDeclared(long bytes) {
         long keys = Math.ceilDiv(Math.min(bytes, declared.bytes()), declared.bytesPerKey());
         if (keys == 0) return 0;
         resizeDeclared(Math.max(0, declared.bytes() - keys * declared.bytesPerKey()));
-        declared.onEvicted();
+        declared.onEvicted(keys);
         return keys;
     }
 
@@ -86,6 +102,7 @@ public final class Dataset {
         bytesAtFork = declaredBytes() + storedBytes();
         changesAtFork = changes.count();
         writeMillisSinceFork = 0;
+        observer().onFork();
         declared.fork();
     }
 

@@ -79,6 +79,11 @@ public final class Propagation {
         if (targetMask != target) targetMask = target;
     }
 
+    /// Returns whether a script keeps the current command from a sink; see [#restrictTo].
+    public boolean isRestricted() {
+        return targetMask != PropagationTarget.ALL;
+    }
+
     /// Begins a unit. Units nest, and only the outermost one counts.
     public void begin() {
         unitDepth++;

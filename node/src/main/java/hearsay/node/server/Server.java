@@ -102,8 +102,7 @@ public final class Server {
         blockedClients =
                 new BlockedClients(
                         awaitedKeys, keyspaces, sessions, statistics, commandStatistics, observer);
-        dataset =
-                new Dataset(environment.machine().declaredData(), keyspaces, changes, propagation);
+        dataset = new Dataset(environment.machine(), keyspaces, changes, propagation);
         memory = new MemoryUsage(keyspaces, dataset, sessions, watches, propagation);
         clientListFormatter =
                 new ClientListFormatter(

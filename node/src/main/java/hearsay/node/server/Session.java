@@ -163,7 +163,8 @@ public final class Session {
         return inputBytes;
     }
 
-    long outputBytes() {
+    /// Returns the number of bytes of replies that have been passed to the link.
+    public long outputBytes() {
         return outputBytes;
     }
 

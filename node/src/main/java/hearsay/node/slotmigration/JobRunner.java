@@ -192,7 +192,7 @@ final class JobRunner {
             case MigrationEffect.TakeSlots() -> {
                 var membership = host.membership();
                 var source = membership.member().ownerOf(job.slots());
-                if (source != null) declaredData().importSlots(job.slots(), source);
+                if (source != null) server.dataset().importSlots(job.slots(), source);
                 membership.applyEffects(
                         membership.member().takeSlots(job.slots(), server.nowMillis()));
             }

@@ -27,6 +27,7 @@ public final class SlotKeyDeleter {
                                 Integer.MAX_VALUE,
                                 entry -> {
                                     if (!db.removeIfLive(entry)) return;
+                                    server.dataset().observer().onKeyGivenUp(entry.key());
                                     db.signalModified(entry, EventClass.GENERIC, "");
                                     if (propagation.isActive())
                                         propagation.propagate(

@@ -27,6 +27,7 @@ final class AofFiles {
     private final Settings settings;
     private final CommandObserver observer;
     private AofManifest manifest = AofManifest.EMPTY;
+    private String openPath = "";
 
     /// Highest sequence number given to an incremental file.
     private long lastIncrement;
@@ -174,11 +175,17 @@ final class AofFiles {
         return !manifest.increments().isEmpty();
     }
 
+    /// Returns the path of the incremental file that was opened last.
+    String openPath() {
+        return openPath;
+    }
+
     /// Opens the last incremental file for appending.
     OpenFile openLast() throws IOException {
         var last = manifest.increments().getLast();
         log.notice("Opening AOF incr file " + last.name() + " on server start");
-        return disk.openForAppend(path(last));
+        openPath = path(last);
+        return disk.openForAppend(openPath);
     }
 
     /// Creates the next incremental file.
@@ -195,6 +202,7 @@ final class AofFiles {
         log.notice("Creating AOF incr file " + entry.name() + logSuffix);
         if (update == ManifestUpdate.LATER) {
             tempIncrement = entry;
+            openPath = path(entry);
             return file;
         }
         var next = manifest.withIncrement(entry);
@@ -206,6 +214,7 @@ final class AofFiles {
         }
         manifest = next;
         lastIncrement = number;
+        openPath = path(entry);
         return file;
     }
 

@@ -199,6 +199,10 @@ final class AofWriter {
         return file == null ? 0 : buffer.length;
     }
 
+    boolean hasFile() {
+        return file != null;
+    }
+
     int unwrittenBytes() {
         return bufferedBytes;
     }

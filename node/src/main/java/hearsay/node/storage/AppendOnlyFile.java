@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import hearsay.node.config.Settings;
 import hearsay.node.persistence.CommandWriter;
 import hearsay.node.resp.Arguments;
+import hearsay.node.server.Dataset;
 import hearsay.node.server.Propagation;
 import hearsay.node.server.Propagation.PropagationTarget;
 import hearsay.node.server.TurnClock;
@@ -35,6 +36,7 @@ public final class AppendOnlyFile implements Propagation.Sink {
     private final BackgroundDiskTasks background;
     private final SnapshotFile.Factory factory;
     private final Propagation propagation;
+    private final Dataset dataset;
     private final TurnClock clock;
     private final Settings settings;
     private final Runnable onAppended;
@@ -59,6 +61,7 @@ public final class AppendOnlyFile implements Propagation.Sink {
             BackgroundDiskTasks background,
             SnapshotFile.Factory factory,
             Propagation propagation,
+            Dataset dataset,
             TurnClock clock,
             Settings settings,
             Runnable onAppended) {
@@ -67,6 +70,7 @@ public final class AppendOnlyFile implements Propagation.Sink {
         this.background = background;
         this.factory = factory;
         this.propagation = propagation;
+        this.dataset = dataset;
         this.clock = clock;
         this.settings = settings;
         this.onAppended = onAppended;
@@ -265,6 +269,8 @@ public final class AppendOnlyFile implements Propagation.Sink {
     public void append(int database, Arguments command) {
         if (settings.storage().timestamps()) writeTimestamp();
         commands.write(database, command);
+        if (writer.hasFile())
+            dataset.observer().onAppended(files.openPath(), writer.size() + writer.unwrittenBytes());
         onAppended.run();
     }
 

@@ -338,7 +338,9 @@ final class IncrementalLoad {
             truncateIncompleteTail();
         }
         var read = source;
-        if (read == null || read.kind() == Kind.SNAPSHOT) return;
+        if (read == null) return;
+        server.dataset().observer().onFileLoaded(read.path(), commands.validLength());
+        if (read.kind() == Kind.SNAPSHOT) return;
         var kind = read.kind() == Kind.BASE ? "base file " : "incr file ";
         logLoadTime(kind + fileName(read), sourceStartMillis);
     }

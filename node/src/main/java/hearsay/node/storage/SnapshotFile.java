@@ -100,6 +100,7 @@ final class SnapshotFile {
         disk = server.environment().disk();
         this.tempPath = tempPath;
         file = new FailStopFile(disk.create(tempPath));
+        server.dataset().observer().onSnapshotFileCreated(tempPath);
         sink = new FileSink(file);
         throttle = new KeyThrottle(server.nowMillis());
         var declared = server.environment().machine().declaredData();

@@ -82,6 +82,7 @@ public final class Storage implements TurnComponent.Batching {
                         background,
                         this::createSnapshotFile,
                         server.propagation(),
+                        server.dataset(),
                         clock,
                         settings,
                         replication::onAofAppended);

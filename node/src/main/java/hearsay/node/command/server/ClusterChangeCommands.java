@@ -190,7 +190,7 @@ final class ClusterChangeCommands {
                 member.setSlot(
                         request, keyCounter(server.keyspaces()), isFromMaster, server.nowMillis());
         if (source != null && member.myId().equals(member.ownerOf(slot)))
-            server.environment().machine().declaredData().importSlots(SlotSet.of(slot), source);
+            server.dataset().importSlots(SlotSet.of(slot), source);
         return effects;
     }
 
