@@ -2,8 +2,9 @@ package hearsay.simulations.answer;
 
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.OtherWrites;
+import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Unit;
-import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.scenario.OperationResult;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.statistics.Distribution;
@@ -299,7 +300,7 @@ public final class OutcomeReport {
             String seed = all.size() == 1 ? "" : "At worst, with seed %s, ".formatted(worst.seed());
             addSentence(seed + worst.failedOperations().describe() + ".");
         } else if (!writing.isEmpty()
-                && runs.stream().noneMatch(run -> run.verdict().has(Doubt.Kind.UNOBSERVED_FAULT)))
+                && rows.stream().allMatch(row -> row.reading(MetricId.AVAILABILITY).low() == 100))
             addSentence(
                     "No request fails, and the slowest write takes %s."
                             .formatted(describe(writing, RunSummary::slowestWriteNanos)));
@@ -390,6 +391,7 @@ public final class OutcomeReport {
                     && runs.stream().anyMatch(run -> run.acknowledgedWrites().orElse(0) > 0)
                     && rows.stream().allMatch(OutcomeReport::hasLostNothing))
                 addSentence("Nothing that was acknowledged was lost.");
+            else reportUncheckedWrites();
             return;
         }
         RunSummary worst = worst(lossyRuns, lost);
@@ -408,7 +410,29 @@ public final class OutcomeReport {
                             + ", with seed "
                             + worst.seed()
                             + ".");
+        worst.firstUndone().ifPresent(write -> addSentence(describeUndone(write, worst)));
         reportLossCauses(lossyRuns, worst);
+    }
+
+    private String describeUndone(OtherWrites.Lost write, RunSummary run) {
+        return "%sthe %s on %s was undone."
+                .formatted(all.size() == 1 ? "" : "With seed %s, ".formatted(run.seed()), write.command(), write.node());
+    }
+
+    /// Says why a run that has found no loss gives no all-clear.
+    private void reportUncheckedWrites() {
+        if (rows.stream().anyMatch(row -> row.valueOf(MetricId.EMPTIED_SHARDS) > 0)) return;
+        rows.stream()
+                .filter(row -> row.valueOf(MetricId.ACKNOWLEDGED_WRITES) > 0)
+                .map(row -> row.reading(MetricId.LOST_WRITES))
+                .filter(lost -> lost.high() > 0)
+                .max(Comparator.comparingDouble(Reading::high))
+                .ifPresent(lost ->
+                        addSentence(
+                                "No write is known to be lost, but %s may be: %s."
+                                        .formatted(
+                                                Double.isInfinite(lost.high()) ? "some" : "up to " + Unit.COUNT.format(lost.high()),
+                                                lost.why())));
     }
 
     private void reportWorkloadSubjects() {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Checks that every acknowledged write survives, unless a crash or a failover can have lost it,
 /// which [WriteCustody] decides. After a migration, its master is the node that received the key.
-/// Losses with such a cause are reported as metrics.
+/// Losses with such a cause are reported as metrics, together with those of the [OtherWrites].
 ///
 /// Source: Redis Cluster specification, "Write safety".
 final class AcknowledgedWrites extends InvariantCheck {
@@ -23,6 +23,12 @@ final class AcknowledgedWrites extends InvariantCheck {
             new Invariant(
                     "acknowledged-writes",
                     "An acknowledged write is lost only in a crash of its master, or in a failover to a replica that lacks it.");
+
+    private static final String ONLY_FINAL_READS =
+            "on real servers only the values that the workloads store are read back";
+
+    /// A command is logged with its reply, which may still have been under way at a crash.
+    private static final long MAX_REPLY_NANOS = 1_000_000_000;
 
     private final MigratedWrites migratedWrites;
     private final AffectedShards affectedShards;
@@ -101,6 +107,10 @@ final class AcknowledgedWrites extends InvariantCheck {
 
         losses.addPossiblyStale(
                 possiblyLost.stream().filter(write -> isStale(write, incidents)).count());
+        history.otherWrites()
+                .ifPresentOrElse(
+                        writes -> countOtherWrites(writes, losses, incidents),
+                        () -> countUntracedWrites(losses, history, incidents));
         losses.toList().forEach(this::addMetric);
         if (evictedOrLostCount > 0) {
             reportHiddenByEviction();
@@ -108,6 +118,62 @@ final class AcknowledgedWrites extends InvariantCheck {
         }
         if (unreadKeyCount > 0) addMetric(MetricId.UNREADABLE_KEYS.of(unreadKeyCount));
         if (!hidingKeys.isEmpty()) addMetric(MetricId.AMBIGUOUS_KEYS.of(hidingKeys.size()));
+    }
+
+    /// Counts the writes that the nodes have traced. Their positions take it for granted that
+    /// replication and persistence work, so they cannot violate the invariant.
+    private void countOtherWrites(OtherWrites writes, LossMetrics losses, Incidents incidents) {
+        losses.addAcknowledged(writes.acknowledgedCount());
+        losses.addPossible(writes.undecidedCount(), "some writes have no master at the end, or were not replicated");
+        losses.addPossiblyStale(writes.undecidedCount());
+        for (var lost : writes.lost()) {
+            losses.addLost(/* isConfirmed= */ false);
+            if (lost.mayBeConfirmed()) losses.addPossiblyConfirmed();
+            Operation write = writeAt(lost.node(), lost.key(), lost.nanos());
+            var masterLoss = incidents.findMasterLoss(write, affectedShards);
+            if (masterLoss == null) masterLoss = custody.findSuccession(write, incidents);
+            if (masterLoss == null) masterLoss = incidents.firstChangeSince(lost.nanos());
+            if (masterLoss != null) attribute(write, masterLoss, losses, incidents);
+        }
+    }
+
+    /// Real servers show only what the final reads find. Any other write may be lost if a crash or
+    /// a failover can have reached it.
+    private void countUntracedWrites(LossMetrics losses, History history, Incidents incidents) {
+        long count = 0;
+        long atRiskCount = 0;
+        for (var command : history.operatorWrites().untracedCommands()) {
+            count++;
+            if (incidents.hasOrderedRoles()
+                    || incidents.firstChangeSince(command.nanos() - MAX_REPLY_NANOS) != null
+                    || custody.findSuccession(writeAt(command.node(), "", command.nanos()), incidents) != null)
+                atRiskCount++;
+        }
+        for (int i = 0; i < history.size(); i++) {
+            ClientCall call = history.call(i);
+            if (!call.writes() || WriteAccounting.isAccountable(call)) continue;
+            RedisReply reply = history.reply(i);
+            if (reply == null || (reply instanceof RedisReply.Numbers messages && messages.size() == 0)) continue;
+            count++;
+            if (isAtRisk(history.get(i), history, incidents)) atRiskCount++;
+        }
+        losses.addAcknowledged(count);
+        losses.addPossible(atRiskCount, ONLY_FINAL_READS);
+        losses.addPossiblyStale(atRiskCount);
+        if (!history.workerRecords().isEmpty()) losses.setUnbounded(ONLY_FINAL_READS);
+    }
+
+    private static Operation writeAt(String node, String key, long nanos) {
+        return new Operation(0, key, ClientCall.SET, 0, nanos, nanos, new OperationOutcome.Ok(RedisReply.DONE), node);
+    }
+
+    private void attribute(Operation write, Incident masterLoss, LossMetrics losses, Incidents incidents) {
+        losses.addCause(findCause(incidents, write, masterLoss));
+        if (isStale(write, incidents)) losses.addStale();
+        else
+            losses.addAge(
+                    incidents.replacementNanos(masterLoss, write.key(), affectedShards)
+                            - write.completedNanos());
     }
 
     /// Attributes a lost write to its cause, or reports that it has none.
@@ -118,12 +184,7 @@ final class AcknowledgedWrites extends InvariantCheck {
             if (!hasUntracedLoss
                     && custody.hasLostTrackOf(write, history, incidents)
                     && migratedWrites.findCrash(write, history) == null) hasUntracedLoss = true;
-            losses.addCause(findCause(incidents, write, masterLoss));
-            if (isStale(write, incidents)) losses.addStale();
-            else
-                losses.addAge(
-                        incidents.replacementNanos(masterLoss, write.key(), affectedShards)
-                                - write.completedNanos());
+            attribute(write, masterLoss, losses, incidents);
             return;
         }
         Optional<String> objection =

@@ -27,6 +27,7 @@ public final class Evictions {
     private long unknownKeysUntilNanos = NONE;
     private boolean hasReplicaEvicted;
     private long count;
+    private boolean isUndercounted;
 
     /// Counts evictions. The methods that describe them do not.
     public void addCount(long more) {
@@ -35,6 +36,17 @@ public final class Evictions {
 
     public long count() {
         return count;
+    }
+
+    /// Records that a real server may have evicted keys after the last reading of its counter.
+    public void setUndercounted() {
+        isUndercounted = true;
+    }
+
+    Reading reading() {
+        return isUndercounted
+                ? Reading.atLeast((double) count, "a real server's last evictions before an exit or a reset cannot be read")
+                : Reading.exact((double) count);
     }
 
     /// Records that a master has evicted a key that held these numbers.

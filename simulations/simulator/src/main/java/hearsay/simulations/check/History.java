@@ -55,6 +55,7 @@ public final class History {
     private final ValueLineage lineage = new ValueLineage();
     private final OperatorWrites operatorWrites = new OperatorWrites();
     private final Map<String, RedisReply> inspectedValues = new HashMap<>(); // never iterated
+    private Optional<OtherWrites> otherWrites = Optional.empty();
     private Optional<RecordedCommands> commands = Optional.empty();
 
     public void add(Operation operation) {
@@ -162,6 +163,16 @@ public final class History {
         return operatorWrites;
     }
 
+    /// Returns the fate of the writes that are no operations of a workload; empty on real servers,
+    /// which do not show it. It is not part of the hash.
+    public Optional<OtherWrites> otherWrites() {
+        return otherWrites;
+    }
+
+    void setOtherWrites(OtherWrites writes) {
+        otherWrites = Optional.of(writes);
+    }
+
     /// Returns the command log, if the run has one. It is not part of the hash.
     public Optional<RecordedCommands> commands() {
         return commands;
@@ -187,6 +198,10 @@ public final class History {
     /// Returns the keys in order of first appearance.
     public List<String> keys() {
         return List.copyOf(operations.keys().distinctValues());
+    }
+
+    boolean containsKey(String name) {
+        return operations.keys().contains(name);
     }
 
     /// Returns the positions of the operations on a key, in ascending order; empty if there are

@@ -186,6 +186,18 @@ final class Incidents {
         return false;
     }
 
+    /// Returns the first crash or change of a role from that time on; null if there is none.
+    @Nullable Incident firstChangeSince(long nanos) {
+        for (var incident : incidents)
+            if (incident.isRoleChangeOrCrash() && incident.nanos >= nanos) return incident;
+        return null;
+    }
+
+    /// Returns whether an operator has assigned roles or slots by hand, which no incident shows.
+    boolean hasOrderedRoles() {
+        return hasOrderedRoles;
+    }
+
     /// Returns whether the node that answered an operation, or one in its key's shard, crashed or
     /// changed its role or master between that time and the reply.
     boolean hasChangeInShard(long fromNanos, Operation operation, AffectedShards shards) {

@@ -174,7 +174,7 @@ public final class InvariantMonitor implements RunMonitor {
         finished = true;
         for (var entry : entries)
             if (entry.fact() instanceof Fact.CommandAccepted command)
-                history.operatorWrites().addCommand(command, entry.nanos());
+                history.operatorWrites().addCommand(command, entry.source(), entry.nanos());
         var recovery = new UnfinishedRecovery(context, entries, healedNanos);
         var verdicts = new ArrayList<InvariantResult>();
         var metrics = new ArrayList<Metric>();
@@ -190,8 +190,8 @@ public final class InvariantMonitor implements RunMonitor {
             } else verdicts.add(recovery.judge(check.verdict()));
         }
         verdicts.addAll(unobservable);
-        long evictedCount = history.evictions().count();
-        if (evictedCount > 0) metrics.add(MetricId.EVICTED_KEYS.of(evictedCount));
+        Reading evicted = history.evictions().reading();
+        if (evicted.high() > 0) metrics.add(MetricId.EVICTED_KEYS.of(evicted));
         return new CheckResults(verdicts, metrics);
     }
 }

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /// Counts the lost writes of a run and those that may be lost, and gives each metric its range.
 final class LossMetrics {
 
-    private final long acknowledgedCount;
+    private long acknowledgedCount;
     private final long unreadCount;
     private final Map<String, Integer> countsByCause = new TreeMap<>();
     private final List<Double> agesMillis = new ArrayList<>();
@@ -18,6 +18,8 @@ final class LossMetrics {
     private long staleMasterCount;
     private long possibleCount;
     private long possiblyStaleCount;
+    private long possiblyConfirmedCount;
+    private boolean isUnbounded;
     private String doubt = "";
 
     /// @param unreadCount further acknowledged writes, whose keys could not be read back
@@ -25,6 +27,21 @@ final class LossMetrics {
         this.acknowledgedCount = acknowledgedCount;
         this.unreadCount = unreadCount;
         addPossible(unreadCount, "some keys could not be read back");
+    }
+
+    void addAcknowledged(long count) {
+        acknowledgedCount += count;
+    }
+
+    /// Counts a lost write that WAIT may have confirmed.
+    void addPossiblyConfirmed() {
+        possiblyConfirmedCount++;
+    }
+
+    /// Records that an unknown number of further writes may be lost.
+    void setUnbounded(String why) {
+        isUnbounded = true;
+        doubt = why;
     }
 
     /// @param isConfirmed whether WAIT had confirmed the write
@@ -55,7 +72,7 @@ final class LossMetrics {
 
     /// Counts writes whose loss the run can neither show nor rule out.
     void addPossible(long count, String why) {
-        if (possibleCount == 0) doubt = why;
+        if (possibleCount == 0 && !isUnbounded) doubt = why;
         possibleCount += count;
     }
 
@@ -71,17 +88,28 @@ final class LossMetrics {
             metrics.add(MetricId.MAX_LOST_WRITE_AGE.of(age(ages.max(), ages.max())));
         }
         double stale = (double) staleMasterCount;
-        double mostStale = stale + Math.min(possibleCount, possiblyStaleCount);
+        double mostStale =
+                isUnbounded ? Double.POSITIVE_INFINITY : stale + Math.min(possibleCount, possiblyStaleCount);
         if (mostStale > 0)
             metrics.add(
                     MetricId.STALE_MASTER_WRITES.of(
                             Reading.between(stale, stale, mostStale, doubt)));
-        if (confirmedCount > 0)
-            metrics.add(MetricId.LOST_CONFIRMED_WRITES.of(count(confirmedCount)));
+        if (confirmedCount + possiblyConfirmedCount > 0)
+            metrics.add(MetricId.LOST_CONFIRMED_WRITES.of(confirmed()));
         return metrics;
     }
 
+    private Reading confirmed() {
+        Reading known = count(confirmedCount);
+        return Reading.between(
+                known.seen(),
+                known.low(),
+                known.high() + possiblyConfirmedCount,
+                known.isExact() ? "WAIT is followed only for the writes of workloads" : doubt);
+    }
+
     private Reading count(double seen) {
+        if (isUnbounded) return Reading.atLeast(seen, doubt);
         long total = acknowledgedCount + unreadCount;
         return total == 0
                 ? Reading.atLeast(0, "no write was acknowledged")
@@ -93,13 +121,13 @@ final class LossMetrics {
         long total = acknowledgedCount + unreadCount;
         return Reading.between(
                 100.0 * lostCount / acknowledgedCount,
-                100 * lost.low() / total,
-                100 * lost.high() / total,
+                isUnbounded ? 0 : 100 * lost.low() / total,
+                Math.min(100, 100 * lost.high() / total),
                 doubt);
     }
 
     private Reading age(double seen, double low) {
-        return possibleCount == 0
+        return possibleCount == 0 && !isUnbounded
                 ? Reading.exact(seen)
                 : Reading.between(seen, low, Double.POSITIVE_INFINITY, doubt);
     }

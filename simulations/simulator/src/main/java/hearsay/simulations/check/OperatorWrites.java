@@ -4,12 +4,13 @@ import hearsay.node.command.Commands;
 import hearsay.node.dispatch.Flag;
 import hearsay.node.resp.Arguments;
 import hearsay.simulations.testbed.Fact;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -20,11 +21,8 @@ import java.util.regex.Pattern;
 /// may have removed any write to the keys that it can reach.
 public final class OperatorWrites {
 
-    /// A command whose effect a failover or a restart has discarded.
-    ///
-    /// @param node where it ran
-    /// @param successor the master that lacks its effect at the end
-    public record Undone(String command, String node, String successor) {}
+    /// A command that may have written on a real server, and the time of its reply.
+    record Command(String node, long nanos) {}
 
     private static final long NONE = Long.MIN_VALUE;
 
@@ -42,7 +40,7 @@ public final class OperatorWrites {
     private final Set<String> untracedKeys = new HashSet<>(); // never iterated
     private long untracedFlushNanos = NONE;
     private boolean isTraced;
-    private Optional<Undone> firstUndone = Optional.empty();
+    private final List<Command> untracedCommands = new ArrayList<>();
 
     /// Declares that the effects of all commands are recorded, so that their text is not needed.
     public void setTraced() {
@@ -57,21 +55,13 @@ public final class OperatorWrites {
         removedElements.computeIfAbsent(key, _ -> new HashSet<>()).addAll(removed);
     }
 
-    void addUndone(Undone command) {
-        if (firstUndone.isEmpty()) firstUndone = Optional.of(command);
-    }
-
-    public Optional<Undone> firstUndone() {
-        return firstUndone;
-    }
-
     /// Records that a key may change at any time, as it does if it has a time to live.
     public void addUntraced(String key) {
         untracedKeys.add(key);
     }
 
     /// Records a command whose reply was logged at that time.
-    void addCommand(Fact.CommandAccepted accepted, long nanos) {
+    void addCommand(Fact.CommandAccepted accepted, String node, long nanos) {
         if (isTraced) return;
         String[] words =
                 SEPARATORS
@@ -81,10 +71,15 @@ public final class OperatorWrites {
         var command = words.length == 0 ? null : Commands.allVersions().lookup(Arguments.of(words));
         // A command that the model does not know may write.
         if (command != null && !command.is(Flag.WRITE) && !command.is(Flag.RUNS_SCRIPT)) return;
+        untracedCommands.add(new Command(node, nanos));
         Collections.addAll(untracedKeys, words);
         if (REACHES_ALL_KEYS.matcher(accepted.line()).find())
             untracedFlushNanos =
                     Math.max(untracedFlushNanos, accepted.isDone() ? nanos : Operation.NEVER);
+    }
+
+    List<Command> untracedCommands() {
+        return untracedCommands;
     }
 
     /// Returns the elements that are known to have been removed from a list, set or stream.

@@ -17,29 +17,23 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Watches the write commands of modelled nodes, for the [ValueLineage] and the [OperatorWrites] of
-/// a history. It does not affect the run.
+/// Watches the write commands of modelled nodes, for the [ValueLineage], the [OperatorWrites] and
+/// the [OtherWrites] of a history. It does not affect the run.
 public final class WriteRecorder {
 
     private static final ReplicationHistory NO_STREAM =
             ReplicationHistory.of(ReplicationHistory.NO_ID);
 
-    private record Change(String command, Origin origin) {}
-
-    /// The last change that a command of the scenario has made to each key.
-    private final Map<String, Change> changes = new HashMap<>(); // never iterated
-
-    private final StreamAncestry ancestry = new StreamAncestry();
     private final Map<String, Host> hostsByName = new HashMap<>(); // never iterated
     private final Set<String> readKeys = new HashSet<>(); // never iterated
     private final World world;
     private final History history;
+    private @Nullable WriteTracer tracer;
 
     public WriteRecorder(World world, History history) {
         this.world = world;
@@ -47,14 +41,22 @@ public final class WriteRecorder {
     }
 
     /// Starts to record, unless a real server would leave gaps in the record.
-    public void begin() {
+    public void begin(boolean hasWorkloads, boolean hasWorkers) {
         if (!world.plan().observations().contains(Observation.KEYS)) return;
         history.operatorWrites().setTraced();
+        tracer = new WriteTracer(world, hasWorkers);
         for (Host host : world.hosts()) {
             String name = host.name();
             hostsByName.put(name, host);
-            host.interceptWrites(call -> onWrite(host, name, call));
+            tracer.attach(host, hasWorkloads ? call -> onWrite(host, name, call) : WriteRecorder::execute);
         }
+    }
+
+    /// Decides the fate of the [OtherWrites] from the data that the nodes have now.
+    public void finish() {
+        if (tracer == null) return;
+        history.setOtherWrites(
+                tracer.finish(key -> history.containsKey(StoredKeys.historyKeyOf(key))));
     }
 
     public void onEviction(Host master, String key, Value value) {
@@ -79,20 +81,12 @@ public final class WriteRecorder {
         Origin reader = originAt(hostsByName.get(read.node()), read.node());
         for (int i = 0; i < values.length; i++)
             history.lineage().addSurvivor(keys.get(i), values[i], reader);
-        for (String key : keys) {
-            Change change = changes.get(key);
-            if (change != null && ancestry.lacks(reader.stream(), change.origin))
-                history.operatorWrites()
-                        .addUndone(
-                                new OperatorWrites.Undone(
-                                        change.command, change.origin.node(), reader.node()));
-        }
     }
 
     /// Looks up on the nodes the keys that no final read has reached. A node that is down or
     /// loading may have any value in its files, so all must be up.
     public void inspectUnreadKeys() {
-        if (hostsByName.isEmpty() || !world.hosts().stream().allMatch(WriteRecorder::hasLoaded))
+        if (hostsByName.isEmpty() || !world.hosts().stream().allMatch(FinalMasters::hasLoaded))
             return;
         for (String key : history.keys())
             if (!readKeys.contains(key))
@@ -153,13 +147,6 @@ public final class WriteRecorder {
                 && (member == null || member.mySlots().contains(HashSlot.of(key)));
     }
 
-    private static boolean hasLoaded(Host host) {
-        var components = host.components();
-        if (components == null || components.storage().isLoading()) return false;
-        var master = components.replication().master();
-        return master == null || !master.isSyncing();
-    }
-
     private static Content contentAt(Host host, String key) {
         return contentOf(
                 key, Objects.requireNonNull(host.components()).server().keyspaces().get(0));
@@ -179,7 +166,6 @@ public final class WriteRecorder {
     }
 
     private void onClientWrite(Call call, Origin origin) {
-        if (!changes.isEmpty()) ancestry.add(origin.stream());
         int keyIndex = call.command().singleKeyIndex();
         List<byte[]> keys = keyIndex > 0 ? List.of(call.args().bytes(keyIndex)) : keysOf(call);
         @Nullable Long[] before = new Long[keys.size()];
@@ -204,10 +190,6 @@ public final class WriteRecorder {
         for (Content before : contents) {
             Content after = contentOf(before.key, databaseOf(call));
             if (namesKeys || !after.equals(before)) addChange(before, after, origin);
-            if (!after.equals(before))
-                changes.put(
-                        before.key,
-                        new Change(call.command().name().toUpperCase(Locale.ROOT), origin));
             if (databaseOf(call).expiringKeyCount() > expiringCount)
                 history.operatorWrites().addUntraced(StoredKeys.historyKeyOf(before.key));
         }

@@ -51,6 +51,10 @@ public final class DictionaryColumn<T> {
         return ids.getInt(i);
     }
 
+    public boolean contains(T value) {
+        return idsByValue.containsKey(value);
+    }
+
     /// Returns a view of the distinct values, in order of first appearance.
     public List<T> distinctValues() {
         return Collections.unmodifiableList(distinct);

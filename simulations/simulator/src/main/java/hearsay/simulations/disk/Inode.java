@@ -51,6 +51,13 @@ final class Inode {
     /// The time at which the last fsync ends. A write has to wait for that.
     long syncEndNanos;
 
+    /// See [SimulatedDisk#inodeNumber].
+    final long number;
+
+    Inode(long number) {
+        this.number = number;
+    }
+
     int size() {
         return size;
     }

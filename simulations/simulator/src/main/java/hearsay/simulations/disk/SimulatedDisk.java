@@ -36,6 +36,7 @@ public final class SimulatedDisk implements Disk {
     private long longestSyncNanos;
     private long capacityBytes = Long.MAX_VALUE;
     private boolean nextSyncFails;
+    private long inodeCount;
     private boolean wasSlowedDown;
     private @Nullable SystemCall currentCall;
     private int powerCutCount;
@@ -149,8 +150,20 @@ public final class SimulatedDisk implements Disk {
 
     /// Creates a fully synced file, regardless of the disk's current faults.
     public void putFile(String path, byte[] content) {
+        restoreFile(path, content, ++inodeCount);
+    }
+
+    /// Returns a number that identifies a file on this disk across renames and power cuts; 0 if
+    /// there is no such file.
+    public long inodeNumber(String path) {
+        var file = names.find(path);
+        return file == null ? 0 : file.number;
+    }
+
+    /// Puts back an earlier file, as [#putFile] does.
+    public void restoreFile(String path, byte[] content, long inodeNumber) {
         names.removeDurably(path);
-        var file = new Inode();
+        var file = new Inode(inodeNumber);
         file.append(content, 0, content.length, eventQueue.nanos());
         file.endSync(file.beginSync());
         names.recordChange(null, path, file, eventQueue.nanos());
@@ -228,7 +241,7 @@ public final class SimulatedDisk implements Disk {
         if (directories.contains(path)) throw new IOException("Is a directory");
         var file = names.find(path);
         if (file == null) {
-            file = new Inode();
+            file = new Inode(++inodeCount);
             names.recordChange(null, path, file, eventQueue.nanos());
         }
         return new SimulatedFile(file);

@@ -57,6 +57,15 @@ public final class NetworkEndpoint {
         };
     }
 
+    /// Returns the count of the bytes that the peer of an accepted stream has received. It stays 0
+    /// if the stream is closed already.
+    public ByteCount deliveryTo(String remoteAddress) {
+        for (var socket : kernel.sockets())
+            if (socket.remoteAddress().equals(remoteAddress) && socket.peer() instanceof Stream peer)
+                return peer.received;
+        return new ByteCount();
+    }
+
     /// Returns the interface for this process's blocking calls, which is paused separately.
     public NetworkEndpoint forBlockingCalls() {
         return new NetworkEndpoint(kernel.blockingSockets(), nat, paths, fastPeers);

@@ -21,6 +21,7 @@ final class Stream extends Socket implements TcpLink {
     /// @param port the port that it resolved to
     record Destination(String address, int port) {}
 
+    final ByteCount received = new ByteCount();
     private final LinkListener listener;
     private final int localPort;
     private final String remoteAddress;
@@ -219,6 +220,7 @@ final class Stream extends Socket implements TcpLink {
         unreadBytes = Math.max(0, unreadBytes - bytes.length());
         if (!isReading) bytesSinceLastRead += bytes.length();
         if (bytesSinceLastRead > RECEIVE_WINDOW) setWindowOpen(false);
+        received.add(bytes.length());
         listener.received(this, bytes);
     }
 

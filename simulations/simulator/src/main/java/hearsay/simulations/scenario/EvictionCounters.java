@@ -10,12 +10,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// Infers the evictions of real servers from samples of their `evicted_keys` counters.
 public final class EvictionCounters {
 
+    private static final Pattern MEMORY_LIMIT = Pattern.compile("maxmemory\\W+0*[1-9]");
+
     private final Evictions evictions;
     private final boolean isNeeded;
+    private final boolean hasLimit;
+    private final boolean isResettable;
 
     /// The keys of workloads have no TTL, so only an `allkeys` policy can evict them.
     private final boolean affectsWorkloads;
@@ -25,19 +30,25 @@ public final class EvictionCounters {
 
     public EvictionCounters(Scenario scenario, Evictions evictions) {
         this.evictions = evictions;
-        String policies = policiesOf(scenario);
-        affectsWorkloads = policies.contains("allkeys-");
-        isNeeded = affectsWorkloads || policies.contains("volatile-");
+        String settings = settingsOf(scenario);
+        affectsWorkloads = settings.contains("allkeys-");
+        isNeeded = affectsWorkloads || settings.contains("volatile-");
+        hasLimit = MEMORY_LIMIT.matcher(settings).find();
+        isResettable = settings.contains("resetstat");
     }
 
-    /// Returns a text that contains each `maxmemory-policy` that the scenario configures or sends.
-    private static String policiesOf(Scenario scenario) {
+    /// Returns a text that contains each `maxmemory` and policy that the scenario configures or sends.
+    private static String settingsOf(Scenario scenario) {
         List<String> texts = new ArrayList<>();
         WorldPlan world = scenario.world();
-        for (int port = world.firstPort(); port <= world.lastPort(); port++)
+        for (int port = world.firstPort(); port <= world.lastPort(); port++) {
             texts.add(world.directivesOf(port).getOrDefault("maxmemory-policy", ""));
-        for (var scheduled : scenario.allFaults().toList())
+            texts.add("maxmemory " + world.directivesOf(port).getOrDefault("maxmemory", "0"));
+        }
+        for (var scheduled : scenario.allFaults().toList()) {
+            texts.addAll(scheduled.fault().directives());
             if (scheduled.fault() instanceof Fault.Order order) texts.add(order.command());
+        }
         return String.join(" ", texts).toLowerCase(Locale.ROOT);
     }
 
@@ -59,12 +70,14 @@ public final class EvictionCounters {
         if (field == null) {
             // The server may have gone on evicting between its last sample and its exit.
             if (evictingPorts.remove(port)) evictions.addUnknownKeys(nanos);
+            if (hasLimit && lastCounts.containsKey(port)) evictions.setUndercounted();
             return;
         }
         long count = Long.parseLong(field);
         long previous = lastCounts.getOrDefault(port, 0L);
         lastCounts.put(port, count);
         // A restart or CONFIG RESETSTAT resets the counter.
+        if (hasLimit && (isResettable || count < previous)) evictions.setUndercounted();
         long added = count < previous ? count : count - previous;
         evictions.addCount(added);
         if (added > 0 && affectsWorkloads) evictingPorts.add(port);

@@ -21,6 +21,7 @@ final class EvictionRecorder {
     private final Evictions evictions;
     private final WriteRecorder writes;
     private final EvictionCounters counters;
+    private long recordedCount;
 
     EvictionRecorder(Scenario scenario, World world, Evictions evictions, WriteRecorder writes) {
         this.writes = writes;
@@ -39,6 +40,7 @@ final class EvictionRecorder {
     private void onEviction(Host host, String key, Value value) {
         long nanos = world.nanos();
         evictions.addCount(1);
+        recordedCount++;
         if (host.isMaster()) writes.onEviction(host, key, value);
         String name = StoredKeys.historyKeyOf(key);
         var numbers = KeyspaceView.numbersIn(value);
@@ -53,8 +55,16 @@ final class EvictionRecorder {
         var _ = world.eventQueue().after(SAMPLE_NANOS, this::samplePeriodically);
     }
 
+    /// Completes the count with the nodes' own, which includes declared keys and the boot.
+    void finish() {
+        sample();
+        long total = world.hosts().stream().mapToLong(Host::evictedKeyCount).sum();
+        evictions.addCount(total - recordedCount);
+        recordedCount = total;
+    }
+
     /// Reads the counters that the real servers have reported last.
-    void sample() {
+    private void sample() {
         if (!counters.isNeeded()) return;
         for (Host host : world.hosts()) {
             var server = host.binary();

@@ -11,6 +11,7 @@ import hearsay.node.dispatch.Call;
 import hearsay.node.dispatch.Command;
 import hearsay.node.keyspace.Value;
 import hearsay.node.parts.NodeComponents;
+import hearsay.node.port.DataObserver;
 import hearsay.node.port.Log;
 import hearsay.node.version.ServerVersion;
 import hearsay.sentinel.member.Sentinel;
@@ -22,6 +23,7 @@ import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.network.ByteCount;
 import hearsay.simulations.runtime.EventQueue;
 import hearsay.simulations.status.ServerStatus;
 import hearsay.simulations.testbed.Fact;
@@ -108,7 +110,9 @@ public final class Host {
     private Optional<ServerProgram> program = Optional.empty();
     private Runnable beforeNextStart = () -> {};
     private BiConsumer<byte[], Value> evictionListener = (_, _) -> {};
-    private Command.Handler writeInterceptor = call -> call.command().handler().handle(call);
+    private Command.Handler callInterceptor = call -> call.command().handler().handle(call);
+    private DataObserver dataObserver = DataObserver.NONE;
+    private long evictedKeyCount;
 
     Host(
             Address address,
@@ -244,17 +248,45 @@ public final class Host {
     }
 
     void onEviction(byte[] key, Value value) {
+        countEvictions(1);
         evictionListener.accept(key, value);
     }
 
-    /// Sets the interceptor for the write commands of this host's modelled processes. It must call
-    /// the command's own handler.
-    public void interceptWrites(Command.Handler interceptor) {
-        writeInterceptor = interceptor;
+    void countEvictions(long keyCount) {
+        evictedKeyCount += keyCount;
     }
 
-    void executeWrite(Call call) {
-        writeInterceptor.handle(call);
+    /// Returns the sum of `evicted_keys` over this host's modelled processes, regardless of CONFIG
+    /// RESETSTAT.
+    public long evictedKeyCount() {
+        return evictedKeyCount;
+    }
+
+    public void setDataObserver(DataObserver observer) {
+        dataObserver = observer;
+    }
+
+    DataObserver dataObserver() {
+        return dataObserver;
+    }
+
+    /// Returns the growing count of the bytes that a client has received from a modelled node.
+    ///
+    /// @param clientAddress the `ip:port` of the client's end of the connection
+    public ByteCount deliveryTo(String clientAddress) {
+        return process instanceof SimulatedNode node
+                ? node.deliveryTo(clientAddress)
+                : new ByteCount();
+    }
+
+    /// Sets the interceptor for the commands of this host's modelled processes. It must call
+    /// the command's own handler.
+    public void interceptCalls(Command.Handler interceptor) {
+        callInterceptor = interceptor;
+    }
+
+    void execute(Call call) {
+        callInterceptor.handle(call);
     }
 
     /// Returns the number of times a process was started on this host.

@@ -97,7 +97,8 @@ final class SimulatedData implements DeclaredData {
     }
 
     @Override
-    public void onEvicted() {
+    public void onEvicted(long keyCount) {
+        host.countEvictions(keyCount);
         var node = host.components();
         boolean evictsAnyKey =
                 node != null && !node.server().settings().memory().policy().isVolatile();
@@ -164,7 +165,8 @@ final class SimulatedData implements DeclaredData {
         var disk = host.disk();
         try {
             byte[] old = disk.exists(path) ? disk.read(path) : null;
-            undoSave = old == null ? () -> disk.deleteDurably(path) : () -> disk.putFile(path, old);
+            long inode = disk.inodeNumber(path);
+            undoSave = old == null ? () -> disk.deleteDurably(path) : () -> disk.restoreFile(path, old, inode);
         } catch (IOException _) {
             undoSave = () -> disk.deleteDurably(path);
         }

@@ -1,5 +1,6 @@
 package hearsay.simulations.world;
 
+import hearsay.node.port.DataObserver;
 import hearsay.node.port.DeclaredData;
 import hearsay.node.port.Machine;
 import java.util.concurrent.CompletionStage;
@@ -16,7 +17,8 @@ record SimulatedMachine(
         long processId,
         LongConsumer pause,
         BiConsumer<CompletionStage<?>, Runnable> block,
-        DeclaredData declaredData)
+        DeclaredData declaredData,
+        Host host)
         implements Machine {
 
     private static final long MIB = 1024 * 1024;
@@ -77,6 +79,11 @@ record SimulatedMachine(
     @Override
     public void awaitMigration(CompletionStage<?> done, Runnable checkTimeout) {
         block.accept(done, checkTimeout);
+    }
+
+    @Override
+    public DataObserver dataObserver() {
+        return host.dataObserver();
     }
 
     @Override

@@ -33,6 +33,7 @@ import hearsay.simulations.disk.ProcessDisk;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.network.ByteCount;
 import hearsay.simulations.network.Dns;
 import hearsay.simulations.network.FastHeartbeats;
 import hearsay.simulations.network.Network;
@@ -147,7 +148,8 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
                                 1000 + host.startCount(),
                                 this::pauseFor,
                                 loop::blockOnSockets,
-                                data),
+                                data,
+                                host),
                         behavior.disk().apply(disk));
         var clustered =
                 new NodeActor.ClusterDependencies(
@@ -278,6 +280,11 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
         cpu.declareDuration(clientAddress, duration);
     }
 
+    /// See [Host#deliveryTo].
+    ByteCount deliveryTo(String clientAddress) {
+        return endpoint.deliveryTo(clientAddress);
+    }
+
     boolean isMissingTimers() {
         return cpu != null && cpu.isMissingTimers();
     }
@@ -294,7 +301,7 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
     public void onReady(LinkListener clients) {
         if (exited) return;
         if (parts != null && parts.server().runner() instanceof Dispatcher dispatcher)
-            dispatcher.interceptWrites(host::executeWrite);
+            dispatcher.interceptCalls(host::execute);
         endpoint.listen(
                 host.port(),
                 clientGate.intercept(host.port(), Objects.requireNonNull(parts), clients));

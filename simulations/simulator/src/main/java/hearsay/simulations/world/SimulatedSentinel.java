@@ -100,7 +100,7 @@ final class SimulatedSentinel implements SimulatedProcess, SentinelListener {
                                 FIRST_PID + host.startCount(),
                                 _ -> {},
                                 (_, _) -> {},
-                                DeclaredData.NONE),
+                                DeclaredData.NONE, host),
                         disk);
         var sentinelWorld =
                 new hearsay.sentinel.actor.SentinelWorld(
