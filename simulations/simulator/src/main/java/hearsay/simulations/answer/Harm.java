@@ -21,7 +21,6 @@ public record Harm(Kind kind, String clause, double size) {
         LOST_DATA_SET("LOSES DATA"),
         ENDLESS_OUTAGE("STAYS DOWN"),
         LOST_WRITES("LOSES WRITES"),
-        UNDONE_COMMAND("UNDOES A COMMAND"),
         UNSAVED_WRITES("RISKS WRITES"),
         OUT_OF_MEMORY("OUT OF MEMORY"),
         SYNC_LOOP("SYNC LOOP"),
@@ -43,7 +42,7 @@ public record Harm(Kind kind, String clause, double size) {
         }
 
         boolean isLoss() {
-            return this == LOST_DATA_SET || this == LOST_WRITES || this == UNDONE_COMMAND;
+            return this == LOST_DATA_SET || this == LOST_WRITES;
         }
 
         private Harm of(String clause) {
@@ -104,7 +103,6 @@ public record Harm(Kind kind, String clause, double size) {
         return switch (mechanism) {
             case OUT_OF_MEMORY -> Kind.OUT_OF_MEMORY.of("a node ran out of memory");
             case SYNC_LOOP -> Kind.SYNC_LOOP.of("a replica got into a full-sync loop");
-            case UNDONE_COMMAND -> Kind.UNDONE_COMMAND.of("a command of the scenario was undone");
             case PROBE_KILL -> Kind.OTHER.of("a probe killed a node");
             case READY_TOO_EARLY ->
                     Kind.OTHER.of("a master was deleted before a replica had its data");

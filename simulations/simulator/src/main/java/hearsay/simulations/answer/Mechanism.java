@@ -24,8 +24,7 @@ public record Mechanism(Kind kind, String sentence, String remedy) {
         RETURNED_EMPTY,
         SYNC_LOOP,
         STALL_FAILOVER,
-        OUT_OF_MEMORY,
-        UNDONE_COMMAND
+        OUT_OF_MEMORY
     }
 
     private static final List<String> TIMES =

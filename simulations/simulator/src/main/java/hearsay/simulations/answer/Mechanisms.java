@@ -1,6 +1,5 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.check.OperatorWrites;
 import hearsay.simulations.scenario.RunResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,15 +30,6 @@ public final class Mechanisms {
         List<Mechanism> found =
                 new ArrayList<>(OutOfMemory.find(result.memory()).stream().toList());
         for (var detector : detectors) found.addAll(detector.mechanisms());
-        result.history().operatorWrites().firstUndone().map(Mechanisms::of).ifPresent(found::add);
         return List.copyOf(found);
-    }
-
-    private static Mechanism of(OperatorWrites.Undone undone) {
-        return new Mechanism(
-                Mechanism.Kind.UNDONE_COMMAND,
-                "The %s on %s was undone, because %s went on with the data from before it."
-                        .formatted(undone.command(), undone.node(), undone.successor()),
-                "");
     }
 }

@@ -3,6 +3,7 @@ package hearsay.simulations.answer;
 import hearsay.simulations.check.Evidence;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.OtherWrites;
 import hearsay.simulations.check.Readings;
 import hearsay.simulations.recovery.LoadReport;
 import hearsay.simulations.recovery.RecoverySummary;
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
 /// @param alarms sentences about bad outcomes that no invariant forbids
 /// @param lacksFailover whether a lost master was never replaced
 /// @param evidence the evidence that the run has for its metrics
+/// @param firstUndone the first lost write of a `send`, if there is one
 public record RunSummary(
         long seed,
         List<GuaranteeResult> guarantees,
@@ -58,7 +60,8 @@ public record RunSummary(
         Optional<RecoverySummary> recovery,
         List<Harm> harms,
         Course course,
-        List<Suggestion> suggestions) {
+        List<Suggestion> suggestions,
+        Optional<OtherWrites.Lost> firstUndone) {
 
     public RunSummary {
         guarantees = List.copyOf(guarantees);
@@ -151,7 +154,8 @@ public record RunSummary(
                 result.load().map(LoadReport::summary),
                 Harm.of(result.metrics(), isLossPending, mechanisms, guarantees),
                 Course.of(result),
-                Suggestions.of(result, mechanisms, outages));
+                Suggestions.of(result, mechanisms, outages),
+                result.history().otherWrites().flatMap(OtherWrites::firstOfOperator));
     }
 
     private static boolean has(RunResult run, Evidence evidence) {

@@ -69,7 +69,6 @@ final class Suggestions {
             case OUT_OF_MEMORY ->
                     world.memoryLimitOf(world.firstPort())
                             .ifPresent(limit -> add("world.memory=%smb".formatted(limit >> 19)));
-            case UNDONE_COMMAND -> {}
         }
     }
 

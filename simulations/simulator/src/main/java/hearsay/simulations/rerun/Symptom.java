@@ -75,7 +75,6 @@ sealed interface Symptom {
             case LOST_WRITES, UNSAVED_WRITES -> Optional.of(new Amount(MetricId.LOST_WRITES));
             case LOST_DATA_SET -> event.apply("the loss of a shard's data");
             case ENDLESS_OUTAGE -> event.apply("the outage at the end");
-            case UNDONE_COMMAND -> event.apply("the undone command");
             case OUT_OF_MEMORY -> event.apply("the lack of memory");
             case SYNC_LOOP -> event.apply("the sync loop");
             case BROKEN_GUARANTEE -> event.apply("the broken guarantee");

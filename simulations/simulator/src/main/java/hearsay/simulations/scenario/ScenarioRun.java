@@ -156,7 +156,7 @@ public final class ScenarioRun {
         monitor.attach(world);
         world.network().setTap(monitor.tap());
         writeRecorder = new WriteRecorder(world, history);
-        if (hasClients()) writeRecorder.begin();
+        writeRecorder.begin(hasClients(), !scenario.programs().isEmpty());
         history.setListener(operation -> {
             writeRecorder.onOperation(operation);
             monitor.onOperation(operation);
@@ -468,7 +468,8 @@ public final class ScenarioRun {
     }
 
     private RunResult result() {
-        evictionRecorder.sample();
+        evictionRecorder.finish();
+        writeRecorder.finish();
         CheckResults findings = monitor.finish(history);
         if (replicas != null) findings = replicas.addTo(findings);
         return result(stopReason == null ? findings : StoppedRun.judge(findings, stopReason));
