@@ -109,6 +109,14 @@ public final class Call {
             server.changes().count(changesBefore + changeCount - server.changes().count());
     }
 
+    /// Returns whether the command has changed data, once its handler has finished.
+    ///
+    /// @param changesBefore the change counter's value before the command
+    public boolean hasChangedData(long changesBefore) {
+        applyChangeCount(changesBefore);
+        return server.changes().count() != changesBefore || propagation.isForced();
+    }
+
     public Server server() {
         return server;
     }

@@ -84,6 +84,10 @@ public final class CallPropagation {
         forcedTarget = PropagationTarget.REPLICAS;
     }
 
+    boolean isForced() {
+        return forcedTarget == PropagationTarget.ALL;
+    }
+
     /// Returns the destinations to propagate to.
     PropagationTarget target(boolean hasChanges) {
         return hasChanges && !isSuppressed ? PropagationTarget.ALL : forcedTarget;

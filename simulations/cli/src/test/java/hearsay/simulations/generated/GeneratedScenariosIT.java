@@ -42,7 +42,7 @@ class GeneratedScenariosIT {
     }
 
     /// Parses a list of seeds and ranges, such as `7,100..199`.
-    private static long[] parse(String seeds) {
+    static long[] parse(String seeds) {
         return Stream.of(seeds.split(","))
                 .map(range -> range.split("\\.\\."))
                 .flatMapToLong(ends ->

@@ -67,8 +67,9 @@ final class LossRecount {
             unread.remove(read.key());
             examined += writes.size();
         }
+        double others = mostOtherWrites(run);
         findings.checkValue(
-                answer, new Range("acknowledged writes", examined, acknowledged.size()));
+                answer, new Range("acknowledged writes", examined, acknowledged.size() + others));
         findings.checkValue(
                 answer,
                 new Range("keys that could not be read back", unread.size(), unread.size()));
@@ -79,11 +80,24 @@ final class LossRecount {
         double least = Math.max(missing, lost.size());
         // The final reads of these kinds also check the reasoning from events.
         if (isExact) findings.requireEqual("discarded writes were read back", missing, least);
-        if (isExact) findings.checkValue(answer, new Range(LOST, missing, missing));
-        else findings.checkLimits(answer, new Range(LOST, least, acknowledged.size()));
-        findings.checkLimits(answer, Range.atLeast(LOST_SHARE, 100 * least / acknowledged.size()));
+        if (isExact) findings.checkValue(answer, new Range(LOST, missing, missing + others));
+        else findings.checkLimits(answer, new Range(LOST, least, acknowledged.size() + others));
+        findings.checkLimits(answer, Range.atLeast(LOST_SHARE, 100 * least / (acknowledged.size() + others)));
         checkDetails(run, lost, findings);
-        if (isExact) estimateAges(run, lost, findings);
+        if (isExact && others == 0) estimateAges(run, lost, findings);
+    }
+
+    /// Returns an upper bound for the writes that set up accounts or consume a stream. The history
+    /// lacks the XGROUP CREATE that may precede each read.
+    private static double mostOtherWrites(Run run) {
+        return run.calls().stream()
+                .mapToInt(call ->
+                        switch (call.command()) {
+                            case "MSET", "XACK" -> 1;
+                            case "XREADGROUP", "XAUTOCLAIM" -> 2;
+                            default -> 0;
+                        })
+                .sum();
     }
 
     private static void checkDetails(Run run, Set<Call> lost, Findings findings) {

@@ -43,7 +43,7 @@ public final class Evictions {
         isUndercounted = true;
     }
 
-    Reading reading() {
+    public Reading reading() {
         return isUndercounted
                 ? Reading.atLeast((double) count, "a real server's last evictions before an exit or a reset cannot be read")
                 : Reading.exact((double) count);

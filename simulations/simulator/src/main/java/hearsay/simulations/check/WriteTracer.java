@@ -145,9 +145,7 @@ final class WriteTracer {
         long before = call.server().changes().count();
         List<String> keys = keysOf(call);
         executor.handle(call);
-        call.applyChangeCount(before);
-        // A flush counts no change if it has found only declared data.
-        if (!keys.isEmpty() && call.server().changes().count() == before) return;
+        if (!call.hasChangedData(before)) return;
         effects.keys.addAll(keys);
         effects.isKeyless |= keys.isEmpty();
         effects.isRestricted |= call.server().propagation().isRestricted();

@@ -151,16 +151,25 @@ final class WriteTree {
         Transfer transfer = transfers.get(arrival);
         if (transfer instanceof Transfer.Restored(State source))
             markSurvivors(key, changes, source, survivors);
-        // A key that was deleted before its slot moved has only the claim to carry its history.
         for (int i = state.claimCount - 1; i >= 0; i--) {
             Claim claim = claims.get(i);
-            if (claim.target < arrival
-                    || !claim.slots.contains(HashSlot.of(key))
-                    || !descends(state.position, claim.target)) continue;
+            if (claim.target < arrival || !claim.slots.contains(HashSlot.of(key)) || isBypassed(claim, state)) continue;
+            // A key that was deleted before its slot moved stays so, whatever the target loses.
             if (transfer instanceof Transfer.Imported || !claim.sourceKeys.contains(key))
                 markSurvivors(key, changes, new State(claim.source, i), survivors);
             return;
         }
+    }
+
+    /// Returns whether the slots are with the source's data again, so that its own history counts.
+    private boolean isBypassed(Claim claim, State state) {
+        return !descends(state.position, claim.target) && rootOf(state.position) == rootOf(claim.source);
+    }
+
+    private int rootOf(int position) {
+        int branch = branchOfPosition.getInt(position);
+        int parent = branches.get(branch).parent;
+        return parent == NONE ? branch : rootOf(parent);
     }
 
     /// Returns whether a change to a whole data set, such as a flush, was in that data set when its

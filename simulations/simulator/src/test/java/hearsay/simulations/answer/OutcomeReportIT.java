@@ -76,7 +76,8 @@ class OutcomeReportIT {
                 Optional.empty(),
                 List.of(),
                 new Course("", "", TimelineText.NONE),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     @Test
@@ -111,8 +112,7 @@ class OutcomeReportIT {
                 RunSummary.of(
                         ScenarioRun.of(QuickScenario.read(text, "flush.conf", new TreeMap<>()), 1));
 
-        assertThat(run.harms().stream().anyMatch(harm -> harm.kind() == Harm.Kind.UNDONE_COMMAND))
-                .isEqualTo(isUndone);
+        assertThat(run.firstUndone().isPresent()).isEqualTo(isUndone);
         if (isUndone)
             assertThat(String.join(" ", describe(List.of(run))))
                     .contains("The FLUSHALL on 7000 was undone")
@@ -126,6 +126,15 @@ class OutcomeReportIT {
                         "A replica takes over after 8.5 s (median; 9.4 s at worst, with seed 2).",
                         "Clients cannot write to the shard of slot 0 for 8.7 s (median; 9.6 s at worst, with seed 2).",
                         "In 1 of 3 runs acknowledged writes were lost: at worst 12 of 40,000 acknowledged writes, with seed 2.");
+    }
+
+    @Test
+    void no_request_is_said_to_fail_only_at_a_certain_availability_of_100_percent() {
+        RunSummary run = run(7, 0, 0);
+        var sampled = MetricId.AVAILABILITY.of(Reading.between(100, 77, 100, "it is a sample"));
+
+        assertThat(OutcomeReport.findings(List.of(run), List.of(run.toRow(List.of(sampled)))).main())
+                .noneMatch(sentence -> sentence.contains("No request fails"));
     }
 
     @Test
@@ -456,6 +465,7 @@ class OutcomeReportIT {
                         MetricId.OUTAGE.of(
                                 run.outages().stream().mapToLong(Outage::nanos).sum() / 1e6),
                         MetricId.FAILOVERS.of(run.failoverMillis().stream().count()),
+                        MetricId.AVAILABILITY.of(run.outages().isEmpty() ? 100 : 90),
                         MetricId.LOST_WRITES.of(run.lost().orElse(0)));
         return new RunRow(
                 run.seed(),

@@ -37,6 +37,14 @@ class HiddenLossesTest {
     }
 
     @Test
+    void a_command_of_the_scenario_may_be_lost_only_if_a_crash_follows() {
+        set(1, "7000");
+        run.logCommand("7001", "DEL other").logCommand("7001", "GET other").advance(2);
+        run.logWorldEvent("7001", WorldEvent.CRASH).advance(2).logCommand("7001", "DEL later");
+        assertLost(1, "7000", 0, 1);
+    }
+
+    @Test
     void a_write_that_is_overwritten_after_a_crash_may_be_lost() {
         set(1, "7000");
         restart();

@@ -66,7 +66,8 @@ class LostWritesTest {
         long certain = possible.stream().filter(write -> write.invokedNanos() > flushed).count();
         assertThat(certain).isPositive();
         assertThat(lost(result)).isEqualTo(Reading.exact(lost(result).seen()));
-        assertThat(lost(result).seen()).isBetween((double) certain, (double) possible.size());
+        assertThat(LostWrites.of(result.history())).hasSizeBetween((int) certain, possible.size());
+        assertThat(lost(result).seen()).isGreaterThan((double) LostWrites.of(result.history()).size());
         assertThat(ScenarioFixture.failedInvariants(result)).isEmpty();
     }
 
