@@ -300,10 +300,17 @@ public final class OutcomeReport {
             String seed = all.size() == 1 ? "" : "At worst, with seed %s, ".formatted(worst.seed());
             addSentence(seed + worst.failedOperations().describe() + ".");
         } else if (!writing.isEmpty()
-                && rows.stream().allMatch(row -> row.reading(MetricId.AVAILABILITY).low() == 100))
+                && rows.stream().allMatch(OutcomeReport::hasServedAll))
             addSentence(
                     "No request fails, and the slowest write takes %s."
                             .formatted(describe(writing, RunSummary::slowestWriteNanos)));
+    }
+
+    /// An unfinished operation leaves every reading open, but what the run has seen still holds.
+    private static boolean hasServedAll(RunRow row) {
+        return row.incomplete().isPresent()
+                ? row.valueOf(MetricId.AVAILABILITY) == 100
+                : row.reading(MetricId.AVAILABILITY).low() == 100;
     }
 
     private void reportFailovers() {
@@ -423,6 +430,7 @@ public final class OutcomeReport {
     private void reportUncheckedWrites() {
         if (rows.stream().anyMatch(row -> row.valueOf(MetricId.EMPTIED_SHARDS) > 0)) return;
         rows.stream()
+                .filter(row -> row.incomplete().isEmpty())
                 .filter(row -> row.valueOf(MetricId.ACKNOWLEDGED_WRITES) > 0)
                 .map(row -> row.reading(MetricId.LOST_WRITES))
                 .filter(lost -> lost.high() > 0)

@@ -76,7 +76,7 @@ final class WriteTracer {
         } else if (command.is(Flag.RUNS_SCRIPT) || command.is(Flag.RUNS_QUEUED)) {
             traceRequest(node, session, call, command.handler());
         } else {
-            if (command.name().startsWith("wait") && !isWorkload(session))
+            if (command.fullName().startsWith("wait") && !isWorkload(session))
                 clientOf(node, session).hasWaited = true;
             command.handler().handle(call);
         }
@@ -94,7 +94,7 @@ final class WriteTracer {
             executor.handle(call);
             onRestored(node, keysOf(call).getFirst());
         } else if (session == null
-                || (isWorkload(session) && WORKLOAD_COMMANDS.contains(call.command().name()))) {
+                || (isWorkload(session) && WORKLOAD_COMMANDS.contains(call.command().fullName()))) {
             executor.handle(call);
         } else if (enclosing != null) {
             collectEffects(session, call, executor, enclosing);
@@ -149,7 +149,7 @@ final class WriteTracer {
         effects.keys.addAll(keys);
         effects.isKeyless |= keys.isEmpty();
         effects.isRestricted |= call.server().propagation().isRestricted();
-        effects.resemblesWorkload &= isClient(session) && WORKLOAD_COMMANDS.contains(call.command().name());
+        effects.resemblesWorkload &= isClient(session) && WORKLOAD_COMMANDS.contains(call.command().fullName());
     }
 
     private boolean isWorkload(Session session) {

@@ -38,7 +38,7 @@ class ClientInvariantsTest {
                     .readBack("counter", ClientCall.GET, Ok.number(1))
                     .readBack("register", ClientCall.GET, Ok.number(5))
                     .assertNotViolated()
-                    .assertMetric("acknowledged writes", 6)
+                    .assertMetric("acknowledged writes", 7)
                     .assertMetric("lost acknowledged writes", 0);
         }
 
