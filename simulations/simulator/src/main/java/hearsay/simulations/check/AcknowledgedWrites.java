@@ -133,7 +133,9 @@ final class AcknowledgedWrites extends InvariantCheck {
             var masterLoss = incidents.findMasterLoss(write, affectedShards);
             if (masterLoss == null) masterLoss = custody.findSuccession(write, incidents);
             if (masterLoss == null) masterLoss = incidents.firstChangeSince(lost.nanos());
-            if (masterLoss != null) attribute(write, masterLoss, losses, incidents);
+            // A command such as REPLICAOF discards data without an incident.
+            if (masterLoss == null) losses.addCause(WorldEvent.FAULT);
+            else attribute(write, masterLoss, losses, incidents);
         }
     }
 

@@ -186,10 +186,11 @@ final class Incidents {
         return false;
     }
 
-    /// Returns the first crash or change of a role from that time on; null if there is none.
+    /// Returns the first exit, promotion or demotion from that time on; null if there is none.
     @Nullable Incident firstChangeSince(long nanos) {
         for (var incident : incidents)
-            if (incident.isRoleChangeOrCrash() && incident.nanos >= nanos) return incident;
+            if (incident.nanos >= nanos && (incident.isTermination() || incident.isPromotion() || incident.type.equals(FOLLOWS)))
+                return incident;
         return null;
     }
 

@@ -24,6 +24,7 @@ final class WriteLedger {
         final ByteCount delivered;
         final boolean isOperator;
         boolean hasWaited;
+        private long lastReplyEnd;
 
         Client(DataTracker node, ByteCount delivered, boolean isOperator) {
             this.isOperator = isOperator;
@@ -85,6 +86,9 @@ final class WriteLedger {
     ///
     /// @param replyEnd the number of bytes that the client has received once it has the reply
     void add(Client client, String command, Effects effects, long replyEnd) {
+        // The later slices of a busy script belong to the same write.
+        if (client.lastReplyEnd == replyEnd) return;
+        client.lastReplyEnd = replyEnd;
         int row = positions.size();
         boolean isOnReplica = !client.node.isMaster();
         if (isOnReplica || effects.isRestricted) {

@@ -111,7 +111,8 @@ final class WriteTracer {
     }
 
     private boolean isFromMigration(Session session, Call call) {
-        if (!call.command().fullName().startsWith("restore")) return false;
+        if (enclosing != null || !call.command().fullName().startsWith("restore") || isClient(session)) return false;
+        if (call.command().is(Flag.ASKING)) return true;
         String address = session.link().remoteAddress();
         return world.hosts().stream().anyMatch(host -> address.startsWith(host.address().ip() + ":"));
     }

@@ -151,9 +151,10 @@ final class WriteTree {
         Transfer transfer = transfers.get(arrival);
         if (transfer instanceof Transfer.Restored(State source))
             markSurvivors(key, changes, source, survivors);
+        int slot = HashSlot.of(key);
         for (int i = state.claimCount - 1; i >= 0; i--) {
             Claim claim = claims.get(i);
-            if (claim.target < arrival || !claim.slots.contains(HashSlot.of(key)) || isBypassed(claim, state)) continue;
+            if (claim.target < arrival || !claim.slots.contains(slot) || isBypassed(claim, state)) continue;
             // A key that was deleted before its slot moved stays so, whatever the target loses.
             if (transfer instanceof Transfer.Imported || !claim.sourceKeys.contains(key))
                 markSurvivors(key, changes, new State(claim.source, i), survivors);

@@ -60,7 +60,8 @@ public final class EvictionCounters {
 
     /// Excludes what a server had evicted before the run.
     public void setBaseline(int port, Map<String, String> stats) {
-        lastCounts.put(port, Long.parseLong(stats.getOrDefault("evicted_keys", "0")));
+        String field = stats.get("evicted_keys");
+        if (field != null) lastCounts.put(port, Long.parseLong(field));
     }
 
     /// @param stats the fields of INFO stats; empty if the server did not answer

@@ -65,6 +65,19 @@ class OtherWritesTest {
     }
 
     @Test
+    void a_busy_script_is_one_write() {
+        String script = "for i = 1, 3 do for j = 1, 3000000 do end redis.call('INCR', 'a') end";
+        var result =
+                ScenarioFixture.run(
+                        SINGLE
+                                + "world.redis-conf.busy-reply-threshold = 1, faults = ["
+                                + send(100, 7000, "EVAL \"%s\" 0".formatted(script))
+                                + "{ at = 2500ms, restart = 7000 }]");
+
+        assertThat(lost(result)).isEqualTo(Reading.exact(1));
+    }
+
+    @Test
     void a_transaction_of_steps_is_one_write() {
         var result =
                 ScenarioFixture.run(
