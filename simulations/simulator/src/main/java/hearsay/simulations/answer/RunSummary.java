@@ -4,6 +4,7 @@ import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Evidence;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.check.OtherWrites;
 import hearsay.simulations.check.Readings;
 import hearsay.simulations.recovery.LoadReport;
 import hearsay.simulations.recovery.RecoverySummary;
@@ -37,6 +38,7 @@ import java.util.stream.Stream;
 /// @param alarms sentences about bad outcomes that no invariant forbids
 /// @param lacksFailover whether a lost master was never replaced
 /// @param evidence the evidence that the run has for its metrics
+/// @param firstUndone the first lost write of a `send`, if there is one
 public record RunSummary(
         long seed,
         List<GuaranteeResult> guarantees,
@@ -60,7 +62,8 @@ public record RunSummary(
         Optional<RecoverySummary> recovery,
         List<Harm> harms,
         Course course,
-        List<Suggestion> suggestions) {
+        List<Suggestion> suggestions,
+        Optional<OtherWrites.Lost> firstUndone) {
 
     public RunSummary {
         guarantees = List.copyOf(guarantees);
@@ -159,7 +162,8 @@ public record RunSummary(
                 result.load().map(LoadReport::summary),
                 Harm.of(result.metrics(), isLossPending, mechanisms, guarantees),
                 Course.of(result),
-                Suggestions.of(result, mechanisms, outages));
+                Suggestions.of(result, mechanisms, outages),
+                result.history().otherWrites().flatMap(OtherWrites::firstOfOperator));
     }
 
     private static boolean has(RunResult run, Evidence evidence) {
