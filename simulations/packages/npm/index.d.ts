@@ -22,18 +22,18 @@ export class UnmatchedFaultError extends Error {
   readonly faults: FaultStatus[];
 }
 
-/** A test passed with HEARSAY_STRICT set, but may not have tested its application. */
+/** The assertions of a test have held, but it has not shown that it tested its application. */
 export class DoubtfulPassError extends Error {
   readonly doubts: Doubt[];
 }
 
 export interface Doubt {
-  /** The name that `acceptDoubt` takes. Earlier servers send none. */
-  readonly name?: string;
+  /** The name that `acceptDoubt` takes. */
+  readonly name: string;
   readonly about: "group" | "command" | "fault";
   readonly fault: number | null;
   readonly text: string;
-  /** In a caveat about a fault: whether no node has received a command since the fault began. */
+  /** If it is about a fault: whether no node has received a command since the fault began. */
   readonly followsLastCommand?: boolean;
 }
 
@@ -150,11 +150,11 @@ export interface Group extends Address {
   nodes(target?: Target): Promise<RedisNode[]>;
   /** Sends a command past all client faults, by default to the master of its key. Rejects on an error reply. */
   call(command: (string | number)[], target?: Target, options?: { database?: number }): Promise<Reply>;
-  /** Returns why a test may pass without having tested its application. The fixtures report them. */
+  /** Returns why a test has not tested its application. The fixtures fail it for them. */
   doubts(): Promise<Doubt[]>;
-  /** Returns the doubts that a correct test may have too. They fail it only with HEARSAY_STRICT=all. */
-  caveats(): Promise<Doubt[]>;
-  /** Lets the current test pass despite this group's doubts of one name, such as `"unseen-attempt"`. */
+  /** Returns the doubts that a correct test may have too. They fail it only with HEARSAY_STRICT=true. */
+  warnings(): Promise<Doubt[]>;
+  /** States that the current test intends this group's doubts or warnings of one name, such as `"other-shard"`. */
   acceptDoubt(name: string): void;
 
   /** Returns what clients have sent, oldest first. */
@@ -168,7 +168,7 @@ export interface Group extends Address {
   /** Returns the event log with the most recent commands, for people to read. */
   log(): Promise<string>;
 
-  /** Stops the nodes. Rejects with an `UnmatchedFaultError` if a fault never matched. */
+  /** Stops the nodes. Rejects with an `UnmatchedFaultError` if a fault never matched, and in a test with a `DoubtfulPassError`. */
   remove(): Promise<void>;
 }
 

@@ -33,14 +33,14 @@ class DoubtfulPassError extends Error {
 
   /** @param {Doubt[]} doubts */
   constructor(doubts) {
-    super(`The test passed, but may not have tested the application:${listDoubts(doubts)}`);
+    super(`The test has not shown that it tested the application:${listDoubts(doubts)}`);
     this.doubts = doubts;
   }
 }
 
 /** @param {Doubt[]} doubts */
 function listDoubts(doubts) {
-  const lines = doubts.map(({ name, text }) => name ? `${text} If that is intended, call acceptDoubt("${name}").` : text);
+  const lines = doubts.map(({ name, text }) => `${text} If that is intended, call acceptDoubt("${name}").`);
   return ["", ...lines].join("\n  ");
 }
 

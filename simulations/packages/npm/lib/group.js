@@ -1,4 +1,4 @@
-const { acceptDoubt, reportDoubts } = require("./doubts.js");
+const { acceptDoubt, expectApplication, reportDoubts } = require("./doubts.js");
 const { HearsayError } = require("./errors.js");
 const { readEvents, readText } = require("./http.js");
 const tracker = require("./tracker.js");
@@ -13,6 +13,9 @@ const withOwnServer = new WeakSet();
 class Group {
   #http;
   #path;
+
+  /** A test that has asked for the address needs an application, also if it asserts through the group. */
+  #isAddressGiven = false;
 
   /**
    * @param {InstanceType<typeof Http>} http
@@ -29,6 +32,15 @@ class Group {
     this.masterName = json.masterName;
     this.reader = json.reader;
     this.tls = json.tls;
+    // The getters are own properties, so that a client can still copy them from the group.
+    for (const name of /** @type {const} */ (["host", "port", "url", "seeds", "reader"])) {
+      Object.defineProperty(this, name, {
+        get: () => {
+          this.#isAddressGiven = true;
+          return json[name];
+        },
+      });
+    }
   }
 
   /**
@@ -41,6 +53,7 @@ class Group {
       if (error instanceof HearsayError && withOwnServer.has(this)) error.skipReason = undefined;
       throw error;
     });
+    expectApplication(this);
     tracker.add(this, this.#http.url, id);
     return {
       id,
@@ -75,12 +88,12 @@ class Group {
 
   /** @returns {Promise<api.Doubt[]>} */
   async doubts() {
-    return (await this.#send("GET", "/doubts")).doubts;
+    return (await this.#sendForDoubts("GET", "/doubts")).doubts;
   }
 
   /** @returns {Promise<api.Doubt[]>} */
-  async caveats() {
-    return (await this.#send("GET", "/doubts")).caveats ?? [];
+  async warnings() {
+    return (await this.#sendForDoubts("GET", "/doubts")).warnings;
   }
 
   /** @param {string} name */
@@ -143,9 +156,17 @@ class Group {
   }
 
   async remove() {
-    const { unmatchedFaults, doubts = [], caveats = [] } = await this.#send("DELETE", "");
+    const { unmatchedFaults, doubts, warnings } = await this.#sendForDoubts("DELETE", "");
     tracker.settleRemoved(this, unmatchedFaults);
-    reportDoubts(this, doubts, caveats);
+    reportDoubts(this, doubts, warnings);
+  }
+
+  /**
+   * @param {string} method
+   * @param {string} path
+   */
+  #sendForDoubts(method, path) {
+    return this.#send(method, path, { addressGiven: this.#isAddressGiven });
   }
 
   /**

@@ -59,7 +59,7 @@ class Scope {
     const faults = await forEachLiveGroup(groups, (group) => group.faults());
     const unmatched = faults.flat().filter((fault) => fault.unmatched);
     if (unmatched.length > 0) throw new UnmatchedFaultError(unmatched);
-    await forEachLiveGroup(groups, async (group) => reportDoubts(group, await group.doubts(), await group.caveats(), warn));
+    await forEachLiveGroup(groups, async (group) => reportDoubts(group, await group.doubts(), await group.warnings(), warn));
     await tracker.endTest(this, true);
   }
 

@@ -1,30 +1,24 @@
-// Decides whether every fault without effect is an error. It is one in a test, which would pass falsely. Any other
-// program must ask for that.
+// Decides whether warnings fail a test, and whether this program is a test.
 
 /** Matches the main script of a test runner or of its worker process. */
 const RUNNER_SCRIPT = /\/node_modules\/(\.bin\/)?(ava|_?mocha|jasmine|tape|uvu|@?playwright|@cucumber|cucumber-js)(\/|$)/;
 
 let hasReportedTypo = false;
 
+/** An unknown value means strict, so that a typo cannot switch the checks off. */
 function isStrict() {
-  return requestedLevel() !== "off" || isTestProcess();
-}
-
-/**
- * Returns which warnings fail a test: none, its doubts, or also its caveats. An unknown value means strict, so that a
- * typo cannot switch the checks off.
- *
- * @returns {"off" | "strict" | "all"}
- */
-function requestedLevel() {
   const word = (process.env.HEARSAY_STRICT ?? "").trim().toLowerCase();
-  if (/^(|0|false|no|off)$/.test(word)) return "off";
-  if (word === "all") return "all";
+  if (/^(|0|false|no|off)$/.test(word)) return false;
   if (!/^(1|true|yes|on)$/.test(word) && !hasReportedTypo) {
     hasReportedTypo = true;
-    console.warn(`Hearsay: the strict level '${word}' is unknown, and counts as true. Use false, true or all.`);
+    console.warn(`Hearsay: strict mode must be true or false, but was '${word}'. It counts as true.`);
   }
-  return "strict";
+  return true;
+}
+
+/** A fault that has tested nothing is an error in a test, which would pass falsely. Other programs must ask for that. */
+function isJudgedAsTest() {
+  return isStrict() || isTestProcess();
 }
 
 function isTestProcess() {
@@ -38,4 +32,4 @@ function isTestProcess() {
     || RUNNER_SCRIPT.test(process.argv[1] ?? "");
 }
 
-module.exports = { isStrict, requestedLevel };
+module.exports = { isJudgedAsTest, isStrict };

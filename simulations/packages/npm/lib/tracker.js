@@ -3,7 +3,7 @@
 // removed, its server stops, or the test file ends.
 const { endAcceptances, reportDoubts } = require("./doubts.js");
 const { HearsayError, UnmatchedFaultError, listFaults } = require("./errors.js");
-const { isStrict } = require("./strictness.js");
+const { isJudgedAsTest } = require("./strictness.js");
 
 /** @import { Doubt, FaultStatus, Group } from "../index.js" */
 
@@ -82,10 +82,10 @@ async function check(isSelected) {
   for (const group of new Set(faults.map((fault) => fault.group))) {
     // statusesOf has warned about a group that is gone.
     const doubts = await group.doubts().catch(() => []);
-    const caveats = await group.caveats().catch(() => []);
+    const warnings = await group.warnings().catch(() => []);
     const isOwn = (/** @type {Doubt} */ doubt) =>
       doubt.fault === null || faults.some((fault) => fault.group === group && fault.id === doubt.fault);
-    reportDoubts(group, doubts.filter(isOwn), caveats.filter(isOwn));
+    reportDoubts(group, doubts.filter(isOwn), warnings.filter(isOwn));
   }
 }
 
@@ -103,14 +103,14 @@ function settleRemoved(group, unmatched) {
 }
 
 /**
- * Throws an UnmatchedFaultError for the faults, or prints a warning if the program is not strict.
+ * Throws an UnmatchedFaultError for the faults, or prints a warning if the program is not a test.
  *
  * @param {FaultStatus[]} unmatched
  * @param {boolean} isError true to throw in any program
  */
 function report(unmatched, isError) {
   if (unmatched.length === 0) return;
-  if (isError || isStrict()) throw new UnmatchedFaultError(unmatched);
+  if (isError || isJudgedAsTest()) throw new UnmatchedFaultError(unmatched);
   console.warn(`Hearsay warning: these faults had no effect:${listFaults(unmatched)}\n`
     + "To make this an error, set HEARSAY_STRICT=true.");
 }
@@ -142,7 +142,7 @@ async function statusesOf(group) {
     if (error instanceof HearsayError && error.status !== 404) throw error;
     // The group was removed over HTTP, or its owner has stopped the server.
     const text = `Cannot tell whether the faults of ${group.url} matched: ${error}`;
-    if (isStrict()) reportDoubts(group, [], [{ name: "lost-group", about: "group", fault: null, text }]);
+    if (isJudgedAsTest()) reportDoubts(group, [], [{ name: "lost-group", about: "group", fault: null, text }]);
     else console.warn(text);
     return [];
   }

@@ -118,7 +118,10 @@ const TABLES = {
   "method of a group": ([method], hearsay) => {
     const [code] = codeIn(method);
     assert.ok(METHODS[code], "No test runs this row.");
-    return METHODS[code]((group, variables) => evaluate(`group.${code}`, { group, ...variables }), hearsay);
+    return METHODS[code]((group, variables) => {
+      group.acceptDoubt("no-application"); // The rows are about the group's own methods.
+      return evaluate(`group.${code}`, { group, ...variables });
+    }, hearsay);
   },
 };
 

@@ -52,7 +52,7 @@ test("a fault lists the connections and commands that it affected", async () => 
   assert.deepEqual([required, connections.length, commands.length], [true, 1, 1]);
 });
 
-test("a group lists its doubts and caveats", async () => {
+test("a group lists its doubts and warnings", async () => {
   const group = await server.single();
   assert.deepEqual((await group.doubts()).map(({ name, about }) => [name, about]), [["no-application", "group"]]);
 
@@ -62,7 +62,7 @@ test("a group lists its doubts and caveats", async () => {
   client.destroy();
   await group.inject("crash");
 
-  assert.deepEqual((await group.caveats()).map((caveat) => [caveat.name, caveat.followsLastCommand]), [["unseen-attempt", true]]);
+  assert.deepEqual((await group.warnings()).map((each) => [each.name, each.followsLastCommand]), [["unseen-attempt", true]]);
 });
 
 test("bad input names the field", async () => {
@@ -76,6 +76,7 @@ test("require and import give the same objects", () => {
 test("a fault without effect is reported with the reason, by stop and only once", async () => {
   const connection = connect(server.url, server.token);
   const group = await connection.single();
+  group.acceptDoubt("no-application");
   await group.inject("full-disk");
 
   await assert.rejects(connection.stop(), (error) => error.message.includes(error.faults[0].reason));

@@ -22,8 +22,8 @@ const TESTS = `
   helped("own group", async (hearsay) => { await miss(await hearsay.single()); });
   helped("shared group", async () => { await miss(shared); });
   helped("removed group", async (hearsay) => { const group = await hearsay.single(); await miss(group); await group.remove(); });
-  helped("optional", async () => { await miss(shared, { optional: true }); });
-  helped("matched", async () => { await shared.inject("clock-jump", { by: "1s" }); });`;
+  helped("optional", async () => { shared.acceptDoubt("no-application"); await miss(shared, { optional: true }); });
+  helped("matched", async () => { shared.acceptDoubt("no-application"); await shared.inject("clock-jump", { by: "1s" }); });`;
 
 for (const [runner, prelude] of Object.entries(PRELUDES)) {
   test(`${runner} fails exactly the tests whose faults never matched, and their groups are removed`, async () => {
@@ -57,7 +57,7 @@ for (const [runner, prelude] of Object.entries(PRELUDES)) {
 test("Jest may load the package inside a test, and passes the rows of test.each", async () => {
   const { code, output } = await runTests("Jest", `
     test.each([[1, 2]])("late", (...row) => require("hearsay/jest").withHearsay(async (hearsay, a, b) => {
-      expect(await (await hearsay.single()).call(["INCRBY", "n", a + b])).toBe(3);
+      expect(await (await hearsay.single()).call(["EXISTS", "n"]) + a + b).toBe(3);
     })(...row), 60000);`, server);
   assert.equal(code, 0, output);
 });
@@ -87,22 +87,20 @@ async function countGroups() {
   return (await response.json()).groups.length;
 }
 
-for (const [runner, prelude] of Object.entries(PRELUDES)) {
-  test(`${runner}: a doubtful pass warns, and fails only if it is strict`, async () => {
-    const source = `${prelude}
-      helped("unused", async (hearsay) => { await hearsay.single({ server: "redis-server" }); });
-      helped("accepted", async (hearsay) => { (await hearsay.single()).acceptDoubt("no-application"); });
-      helped("other", async (hearsay) => { (await hearsay.single()).acceptDoubt("zero-count"); });`;
+test("a test of a shared group does not inherit an acceptance", async () => {
+  const source = `${PRELUDES["node:test"]} ${COMMON}
+    const shared = await server.single();
+    afterAll(() => shared.remove());
+    const jump = () => shared.inject("clock-jump", { by: "1s" });
+    helped("accepted", () => { shared.acceptDoubt("no-application"); return jump(); });
+    helped("next", jump);`;
 
-    const lenient = await runTests(runner, source, server);
-    const strict = await runTests(runner, source, server, { HEARSAY_STRICT: "true" });
+  const { passed, failed, output } = await runTests("node:test", source, server);
 
-    assert.deepEqual([lenient.passed, strict.failed], [["unused", "accepted", "other"], ["unused", "other"]]);
-    assert.match(lenient.output, /No application connected/);
-  });
-}
+  assert.deepEqual([passed, failed], [["accepted"], ["next"]], output);
+});
 
-test("a caveat warns, and fails only the level all, unless it is accepted", async () => {
+test("a warning fails a test only in strict mode, unless it is accepted", async () => {
   const source = `${PRELUDES["node:test"]}
     import { once } from "node:events";
     import { createConnection } from "node:net";
@@ -120,10 +118,10 @@ test("a caveat warns, and fails only the level all, unless it is accepted", asyn
       await crashLate(group);
     });`;
 
-  const { passed, output } = await runTests("node:test", source, server, { HEARSAY_STRICT: "true" });
-  const all = await runTests("node:test", source, server, { HEARSAY_STRICT: "all" });
+  const { passed, output } = await runTests("node:test", source, server);
+  const strict = await runTests("node:test", source, server, { HEARSAY_STRICT: "true" });
 
   assert.deepEqual(passed, ["late", "accepted"], output);
-  assert.deepEqual([all.failed, all.passed], [["late"], ["accepted"]], all.output);
+  assert.deepEqual([strict.failed, strict.passed], [["late"], ["accepted"]], strict.output);
   assert.match(output, /cannot tell whether a fault reached/);
 });

@@ -4,7 +4,7 @@ Otherwise call `start` or `start_async`.
 """
 
 from ._async import AsyncFault, AsyncGroup, AsyncHearsay, start_async
-from ._errors import DoubtfulPassWarning, HearsayError, ReplyError, UnmatchedFaultError
+from ._errors import DoubtfulPassError, DoubtfulPassWarning, HearsayError, ReplyError, UnmatchedFaultError
 from ._group import Fault, Group, LostWrites
 from ._records import Address, Doubt, Event, FaultStatus, LoggedCommand, Node, Tls
 from ._server import Hearsay, Server, start
@@ -15,6 +15,7 @@ __all__ = [
     "AsyncGroup",
     "AsyncHearsay",
     "Doubt",
+    "DoubtfulPassError",
     "DoubtfulPassWarning",
     "Event",
     "Fault",

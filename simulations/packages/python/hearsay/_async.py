@@ -9,7 +9,7 @@ from functools import partial, wraps
 from typing import Any, Concatenate, Generic, ParamSpec, Self, TypeVar
 
 from ._group import Fault, Group, LostWrites, Target
-from ._records import Event
+from ._records import Address, Event
 from ._server import Hearsay, start
 
 _P = ParamSpec("_P")
@@ -91,13 +91,28 @@ class AsyncGroup(_Wrapper[Group]):
     def __init__(self, group: Group) -> None:
         super().__init__(group)
         self.id = group.id
-        self.host = group.host
-        self.port = group.port
-        self.url = group.url
-        self.seeds = group.seeds
         self.master_name = group.master_name
-        self.reader = group.reader
         self.tls = group.tls
+
+    @property
+    def host(self) -> str:
+        return self._blocking.host
+
+    @property
+    def port(self) -> int:
+        return self._blocking.port
+
+    @property
+    def url(self) -> str:
+        return self._blocking.url
+
+    @property
+    def seeds(self) -> list[tuple[str, int]]:
+        return self._blocking.seeds
+
+    @property
+    def reader(self) -> Address | None:
+        return self._blocking.reader
 
     inject = _awaitable_as(AsyncFault, Group.inject)
     heal = _awaitable(Group.heal)
@@ -105,7 +120,7 @@ class AsyncGroup(_Wrapper[Group]):
     wait_for = _awaitable(Group.wait_for)
     nodes = _awaitable(Group.nodes)
     doubts = _awaitable(Group.doubts)
-    caveats = _awaitable(Group.caveats)
+    warnings = _awaitable(Group.warnings)
     accept_doubt = _awaitable(Group.accept_doubt)
     call = _awaitable(Group.call)
     commands = _awaitable(Group.commands)
@@ -133,7 +148,7 @@ class AsyncGroup(_Wrapper[Group]):
         await _in_thread(partial(self._blocking.__exit__, error_type))
 
     def __repr__(self) -> str:
-        return f"<AsyncGroup {self.url}>"
+        return f"<AsyncGroup {self.id}>"
 
 
 class AsyncHearsay(_Wrapper[Hearsay]):

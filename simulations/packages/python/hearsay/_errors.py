@@ -1,4 +1,4 @@
-from ._records import FaultStatus
+from ._records import Doubt, FaultStatus
 
 
 class HearsayError(Exception):
@@ -27,8 +27,27 @@ class UnmatchedFaultError(Exception):
         self.faults = faults
 
 
+class DoubtfulPassError(Exception):
+    """The assertions of a test have held, but it has not shown that it tested its application."""
+
+    def __init__(self, doubts: list[Doubt]) -> None:
+        super().__init__(f"The test has not shown that it tested the application:{list_doubts(doubts)}")
+        self.doubts = doubts
+
+
 class DoubtfulPassWarning(UserWarning):
-    """A test has passed, but may not have tested its application."""
+    """A test has passed, but Hearsay cannot tell whether it has tested its application."""
+
+
+def describe_warnings(warnings: list[Doubt]) -> str:
+    return (
+        "Hearsay cannot tell whether a fault reached the application, or a check is complete:"
+        f"{list_doubts(warnings)}\nTo make this warning an error, set HEARSAY_STRICT=true."
+    )
+
+
+def list_doubts(doubts: list[Doubt]) -> str:
+    return "".join(f'\n  {doubt.text} If that is intended, call accept_doubt("{doubt.name}").' for doubt in doubts)
 
 
 def list_faults(faults: list[FaultStatus]) -> str:

@@ -34,16 +34,36 @@ class Group:
     def __init__(self, http: Http, description: dict[str, Any]) -> None:
         self._http = http
         self.id: str = description["id"]
-        self.host: str = description["host"]
-        self.port: int = description["port"]
-        self.url: str = description["url"]
-        self.seeds: list[tuple[str, int]] = [(seed["host"], seed["port"]) for seed in description["seeds"]]
-        """The addresses to configure a client with: a cluster's nodes, the Sentinels, or the only one."""
         self.master_name: str | None = description.get("masterName")
-        self.reader = from_json(Address, description["reader"]) if "reader" in description else None
-        """The reader address of a managed primary."""
         self.tls = from_json(Tls, description["tls"]) if "tls" in description else None
-        self._ledger = _tracker.open_ledger(self, http.url, has_tls=self.tls is not None)
+        self._description = description
+        self._is_address_given = False
+        self._ledger = _tracker.open_ledger(
+            self, from_json(Address, description), http.url, has_tls=self.tls is not None
+        )
+
+    @property
+    def host(self) -> str:
+        return str(self._give_address("host"))
+
+    @property
+    def port(self) -> int:
+        return int(self._give_address("port"))
+
+    @property
+    def url(self) -> str:
+        return str(self._give_address("url"))
+
+    @property
+    def seeds(self) -> list[tuple[str, int]]:
+        """The addresses to configure a client with: a cluster's nodes, the Sentinels, or the only one."""
+        return [(seed["host"], seed["port"]) for seed in self._give_address("seeds")]
+
+    @property
+    def reader(self) -> Address | None:
+        """The reader address of a managed primary."""
+        reader = self._give_address("reader")
+        return from_json(Address, reader) if reader else None
 
     def inject(
         self,
@@ -95,15 +115,15 @@ class Group:
         return [from_json(FaultStatus, fault) for fault in self._send("GET", "/faults")["faults"]]
 
     def doubts(self) -> list[Doubt]:
-        """Returns why a test may pass without having tested its application. The pytest plugin reports them."""
-        return [from_json(Doubt, doubt) for doubt in self._send("GET", "/doubts")["doubts"]]
+        """Returns why a test has not tested its application. The pytest plugin fails it for them."""
+        return self._ask_doubts()[0]
 
-    def caveats(self) -> list[Doubt]:
-        """Returns the doubts that a correct test may have too. They fail it only at the strict level `all`."""
-        return [from_json(Doubt, doubt) for doubt in self._send("GET", "/doubts").get("caveats", [])]
+    def warnings(self) -> list[Doubt]:
+        """Returns the doubts that a correct test may have too. They fail it only in strict mode."""
+        return self._ask_doubts()[1]
 
     def accept_doubt(self, name: str) -> None:
-        """Lets the current test pass despite this group's doubts of one name, such as "unseen-attempt"."""
+        """States that the current test intends this group's doubts or warnings of one name, such as "other-shard"."""
         self._ledger.accept_doubt(name)
 
     def wait_for(
@@ -176,7 +196,8 @@ class Group:
             return response.read().decode()
 
     def remove(self) -> None:
-        """Stops the nodes. Raises UnmatchedFaultError if a fault never matched.
+        """Stops the nodes. Raises UnmatchedFaultError if a fault never matched, and DoubtfulPassError if
+        the faults of a test without pytest have missed its application.
 
         Outside a test, a fault that is not `required` only gives a warning, unless HEARSAY_STRICT is true.
         """
@@ -193,16 +214,31 @@ class Group:
             _tracker.report([self._ledger], is_removal=True)
 
     def __repr__(self) -> str:
-        return f"<Group {self.url}>"
+        return f"<Group {self._ledger.url}>"
 
     def _remove(self) -> None:
-        result = self._send("DELETE", "")
-        self._ledger.doubts_at_close = [from_json(Doubt, doubt) for doubt in result.get("doubts", [])]
-        self._ledger.caveats_at_close = [from_json(Doubt, doubt) for doubt in result.get("caveats", [])]
+        result = self._send("DELETE", "", self._address_query())
+        self._ledger.doubts_at_close, self._ledger.warnings_at_close = _read_doubts(result)
         self._ledger.close([from_json(FaultStatus, fault) for fault in result["unmatchedFaults"]])
+
+    def _give_address(self, name: str) -> Any:
+        """A test that has asked for the address needs an application, also if it asserts through the group."""
+        self._is_address_given = True
+        return self._description.get(name)
+
+    def _address_query(self) -> dict[str, object]:
+        return {"addressGiven": json.dumps(self._is_address_given)}
+
+    def _ask_doubts(self) -> tuple[list[Doubt], list[Doubt]]:
+        return _read_doubts(self._send("GET", "/doubts", self._address_query()))
 
     def _send(self, method: str, path: str, fields: Mapping[str, object] | None = None) -> Any:
         return self._http.json(method, f"/groups/{self.id}{path}", fields)
+
+
+def _read_doubts(result: dict[str, Any]) -> tuple[list[Doubt], list[Doubt]]:
+    doubts = [from_json(Doubt, doubt) for doubt in result["doubts"]]
+    return doubts, [from_json(Doubt, warning) for warning in result["warnings"]]
 
 
 def _decode(reply: Any) -> Any:

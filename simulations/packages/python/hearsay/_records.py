@@ -80,10 +80,10 @@ class Doubt:
     about: Literal["group", "command", "fault"]
     fault: int | None
     text: str
-    name: str = ""
+    name: str
     """The name that `Group.accept_doubt` takes."""
     follows_last_command: bool = field(default=False, compare=False)
-    """In a caveat about a fault: whether no node has received a command since the fault began."""
+    """If it is about a fault: whether no node has received a command since the fault began."""
 
 
 @dataclass(frozen=True)

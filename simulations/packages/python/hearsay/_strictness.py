@@ -1,45 +1,30 @@
-"""Decides whether every fault without effect is an error.
-
-It is one in a test, which would pass falsely. Any other program must ask for that.
-"""
+"""Decides whether warnings fail a test, and whether a program that runs without the pytest plugin is a test."""
 
 import os
 import sys
 import traceback
-from enum import IntEnum
 
 # Prefixes of the modules that run tests. Importing one is not enough, because other programs do that too.
 _TEST_RUNNERS = ("_pytest.", "unittest.case.", "unittest.suite.", "doctest.", "behave.", "robot.running.")
 
-
-class Level(IntEnum):
-    """The warnings that fail a test: none, its doubts, or also its caveats."""
-
-    OFF = 0
-    STRICT = 1
-    ALL = 2
-
-
-_LEVELS = {
-    **dict.fromkeys(("", "0", "false", "no", "off"), Level.OFF),
-    **dict.fromkeys(("1", "true", "yes", "on"), Level.STRICT),
-    "all": Level.ALL,
-}
+_ON = ("1", "true", "yes", "on")
+_OFF = ("", "0", "false", "no", "off")
 
 
 def is_strict() -> bool:
-    return requested_level() != Level.OFF or _is_test_running()
-
-
-def requested_level() -> Level:
     """An unknown value means strict, so that a typo cannot switch the checks off."""
-    return _LEVELS.get(_requested_word(), Level.STRICT)
+    return _requested_word() not in _OFF
 
 
-def describe_unknown_level() -> str | None:
-    if _requested_word() in _LEVELS:
+def is_judged_as_test() -> bool:
+    """A fault that has tested nothing is an error in a test, which would pass falsely. Other programs must ask."""
+    return is_strict() or _is_test_running()
+
+
+def describe_unknown_value() -> str | None:
+    if _requested_word() in _ON + _OFF:
         return None
-    return f"Hearsay: the strict level '{_requested_word()}' is unknown, and counts as true. Use false, true or all."
+    return f"Hearsay: strict mode must be true or false, but was '{_requested_word()}'. It counts as true."
 
 
 def _requested_word() -> str:

@@ -3,26 +3,26 @@
 import logging
 import warnings
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import replace
 from typing import Protocol
 
 from ._attempts import AttemptWatch
-from ._errors import HearsayError, UnmatchedFaultError, list_faults
-from ._records import Doubt, FaultStatus, LoggedCommand
-from ._strictness import is_strict
+from ._errors import DoubtfulPassError, HearsayError, UnmatchedFaultError, describe_warnings, list_faults
+from ._records import Address, Doubt, FaultStatus, LoggedCommand
+from ._strictness import is_judged_as_test, is_strict
+
+# The doubts that arise because the server cannot see an attempt to connect to a node that is down.
+_REFUTED_BY_ATTEMPT = ("no-application", "missed-fault", "unseen-attempt")
 
 
 class TrackedGroup(Protocol):
-    url: str
-    host: str
-
     def faults(self) -> list[FaultStatus]: ...
 
     def doubts(self) -> list[Doubt]: ...
 
-    def caveats(self) -> list[Doubt]: ...
+    def warnings(self) -> list[Doubt]: ...
 
     def commands(self) -> list[LoggedCommand]: ...
 
@@ -32,15 +32,17 @@ class TrackedGroup(Protocol):
 class Ledger:
     """The faults of one group that have been injected, and those that need no report any more."""
 
-    def __init__(self, group: TrackedGroup, server_url: str) -> None:
+    def __init__(self, group: TrackedGroup, address: Address, server_url: str) -> None:
         self.group = group
+        self.url = address.url
         self.server_url = server_url
         self.injected: set[int] = set()
         self.settled: set[int] = set()
         self.doubts_at_close: list[Doubt] = []
-        self.caveats_at_close: list[Doubt] = []
-        self.attempts = AttemptWatch(group.host)
+        self.warnings_at_close: list[Doubt] = []
+        self.attempts = AttemptWatch(address.host)
         self.reported_doubts: set[Doubt] = set()
+        self._accepted_outside_periods: set[str] = set()
         self._unmatched_at_close: list[FaultStatus] | None = None
 
     @property
@@ -49,12 +51,16 @@ class Ledger:
 
     def add(self, fault_id: int) -> None:
         self.injected.add(fault_id)
+        # Each test of a shared group that injects a fault needs an application of its own.
+        self.reported_doubts = {doubt for doubt in self.reported_doubts if doubt.name != "no-application"}
         if _periods:
             _periods[-1].faults.setdefault(self, set()).add(fault_id)
 
     def accept_doubt(self, name: str) -> None:
         if _periods:
             _periods[-1].accepted_doubts.add((self, name))
+        else:
+            self._accepted_outside_periods.add(name)
 
     def close(self, unmatched: list[FaultStatus]) -> None:
         """Keeps the unmatched faults of a group that can no longer be asked."""
@@ -67,29 +73,32 @@ class Ledger:
         faults = self._ask_group() if self._unmatched_at_close is None else self._unmatched_at_close
         return [fault for fault in faults if fault.unmatched and fault.id not in self.settled]
 
-    def doubts_and_caveats(self) -> tuple[list[Doubt], list[Doubt]]:
-        """Returns those that have not been reported, and that no attempt of this process refutes."""
+    def doubts_and_warnings(self) -> tuple[list[Doubt], list[Doubt]]:
+        """Returns those that have not been reported, as the attempts of this process refute or confirm them."""
         try:
             doubts = self.group.doubts() if self.is_open else self.doubts_at_close
-            caveats = self.group.caveats() if self.is_open else self.caveats_at_close
+            unsettled = self.group.warnings() if self.is_open else self.warnings_at_close
         except (ConnectionError, HearsayError):
             return [], []  # The check of its faults warns about a group that is gone.
-        return list(filter(self._needs_report, doubts)), list(filter(self._needs_report, caveats))
+        confirmed = list(filter(self._is_confirmed, unsettled))
+        doubts = [*doubts, *map(_as_missed_fault, confirmed)]
+        unsettled = [warning for warning in unsettled if warning not in confirmed]
+        return list(filter(self._needs_report, doubts)), list(filter(self._needs_report, unsettled))
 
-    def is_confirmed(self, caveat: Doubt) -> bool:
+    def _is_confirmed(self, warning: Doubt) -> bool:
         """Returns whether this process shows that the application has missed an outage after its last command."""
-        is_late_outage = caveat.name == "unseen-attempt" and caveat.follows_last_command
-        if not is_late_outage or caveat.fault is None or not self.is_open:
+        is_late_outage = warning.name == "unseen-attempt" and warning.follows_last_command
+        if not is_late_outage or warning.fault is None or not self.is_open:
             return False
         try:
             connections = {(command.node, command.address) for command in self.group.commands()}
         except (ConnectionError, HearsayError):
             return False  # Without the command log, there may have been other clients.
-        return self.attempts.has_missed(caveat.fault, Counter(node for node, _ in connections))
+        return self.attempts.has_missed(warning.fault, Counter(node for node, _ in connections))
 
     def _needs_report(self, doubt: Doubt) -> bool:
-        is_refuted = doubt.name == "unseen-attempt" and self.attempts.has_met(doubt.fault)
-        return not is_refuted and doubt not in self.reported_doubts
+        is_refuted = doubt.name in _REFUTED_BY_ATTEMPT and self.attempts.has_met(doubt.fault)
+        return not is_refuted and doubt.name not in self._accepted_outside_periods and doubt not in self.reported_doubts
 
     def _ask_group(self) -> list[FaultStatus]:
         try:
@@ -99,9 +108,9 @@ class Ledger:
                 raise
             # The group was removed over HTTP, or its owner has stopped the server.
             if self.injected - self.settled:
-                text = f"Cannot tell whether the faults of {self.group.url} matched: {error}"
+                text = f"Cannot tell whether the faults of {self.url} matched: {error}"
                 warnings.warn(text, stacklevel=1)
-                self.caveats_at_close = [Doubt("group", None, text, "lost-group")]
+                self.warnings_at_close = [Doubt("group", None, text, "lost-group")]
             self.close([])
             return []
 
@@ -128,19 +137,14 @@ class Period:
             unmatched += own
         return unmatched
 
-    def take_doubts(self) -> tuple[list[str], list[str]]:
-        """Returns the doubts and the caveats about its groups, faults and commands to shared groups, each once."""
-        all_doubts, all_caveats = [], []
+    def take_doubts(self) -> tuple[list[Doubt], list[Doubt]]:
+        """Returns the doubts and the warnings about its groups, faults and commands to shared groups, each once."""
+        all_doubts, all_warnings = [], []
         for ledger in dict.fromkeys([*self.ledgers(), *all_ledgers()]):
-            doubts, caveats = ledger.doubts_and_caveats()
+            doubts, unsettled = ledger.doubts_and_warnings()
             all_doubts += self._take_own(ledger, doubts)
-            for caveat in self._take_own(ledger, caveats):
-                if ledger.is_confirmed(caveat):
-                    text = f"{caveat.text} The test's process is the only known client, and made no attempt."
-                    all_doubts.append(replace(caveat, text=text))
-                else:
-                    all_caveats.append(caveat)
-        return list(map(_describe, all_doubts)), list(map(_describe, all_caveats))
+            all_warnings += self._take_own(ledger, unsettled)
+        return all_doubts, all_warnings
 
     def _take_own(self, ledger: Ledger, doubts: list[Doubt]) -> list[Doubt]:
         own_ids = self.faults.get(ledger, set())
@@ -155,8 +159,9 @@ class Period:
         return own
 
 
-def _describe(doubt: Doubt) -> str:
-    return doubt.text + (f' If that is intended, call accept_doubt("{doubt.name}").' if doubt.name else "")
+def _as_missed_fault(warning: Doubt) -> Doubt:
+    text = f"{warning.text} The test's process is the only known client, and made no attempt."
+    return replace(warning, name="missed-fault", text=text)
 
 
 # An ordered set of the ledgers that are open or have something to report.
@@ -166,8 +171,8 @@ _ledgers: dict[Ledger, None] = {}
 _periods: list[Period] = []
 
 
-def open_ledger(group: TrackedGroup, server_url: str, *, has_tls: bool) -> Ledger:
-    ledger = Ledger(group, server_url)
+def open_ledger(group: TrackedGroup, address: Address, server_url: str, *, has_tls: bool) -> Ledger:
+    ledger = Ledger(group, address, server_url)
     _ledgers[ledger] = None
     if _periods:
         _periods[-1].created.append(ledger)
@@ -183,16 +188,35 @@ def close_ledgers(server_url: str) -> list[Ledger]:
     """Closes and returns the ledgers of a server that is about to stop."""
     ledgers = [ledger for ledger in all_ledgers() if ledger.server_url == server_url]
     for ledger in ledgers:
-        ledger.doubts_at_close, ledger.caveats_at_close = ledger.doubts_and_caveats()
+        ledger.doubts_at_close, ledger.warnings_at_close = ledger.doubts_and_warnings()
         ledger.close(ledger.unreported())
     return ledgers
 
 
-def report(ledgers: Iterable[Ledger], *, is_removal: bool = False) -> None:
-    """Raises UnmatchedFaultError for the unmatched faults that have not been reported.
+def report(ledgers: list[Ledger], *, is_removal: bool = False) -> None:
+    """Raises an error for the faults that have tested nothing, unless they have been reported."""
+    _report_unmatched(ledgers, is_removal=is_removal)
+    # Under pytest, the plugin does this when the test ends.
+    if not _periods and is_judged_as_test():
+        _report_doubts([ledger for ledger in ledgers if ledger.injected])
 
-    A program that is not strict gets a warning instead, unless it removes a group with a required fault.
-    """
+
+def _report_doubts(ledgers: list[Ledger]) -> None:
+    failures = []
+    for ledger in ledgers:
+        doubts, unsettled = ledger.doubts_and_warnings()
+        ledger.reported_doubts.update(doubts, unsettled)
+        failures += doubts
+        if is_strict():
+            failures += unsettled
+        elif unsettled:
+            logging.getLogger("hearsay").warning(describe_warnings(unsettled))
+    if failures:
+        raise DoubtfulPassError(failures)
+
+
+def _report_unmatched(ledgers: list[Ledger], *, is_removal: bool) -> None:
+    """A program that is no test gets a warning instead of an error, unless it removes a group with a required fault."""
     unmatched = []
     for ledger in ledgers:
         faults = ledger.unreported()
@@ -200,7 +224,7 @@ def report(ledgers: Iterable[Ledger], *, is_removal: bool = False) -> None:
         unmatched += faults
     if not unmatched:
         return
-    if _periods or is_strict() or (is_removal and any(fault.required for fault in unmatched)):
+    if _periods or is_judged_as_test() or (is_removal and any(fault.required for fault in unmatched)):
         raise UnmatchedFaultError(unmatched)
     # The warnings module would stop a program that runs with -W error.
     logging.getLogger("hearsay").warning(

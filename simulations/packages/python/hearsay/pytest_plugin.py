@@ -1,4 +1,4 @@
-"""The fixtures, and the hooks that fail a test for an unmatched fault. pytest loads this module through an entry point.
+"""The fixtures, and the hooks that fail a test that has tested nothing. pytest loads this module through an entry point.
 
 A fault belongs to the test during which it was injected, whatever its group. The exception is a fault from a fixture
 that several tests share, which has until that fixture's teardown to match.
@@ -14,10 +14,10 @@ import pytest
 
 from . import _tracker
 from ._async import AsyncHearsay
-from ._errors import DoubtfulPassWarning, HearsayError, UnmatchedFaultError
+from ._errors import DoubtfulPassError, DoubtfulPassWarning, HearsayError, UnmatchedFaultError, describe_warnings
 from ._group import Group
 from ._server import Hearsay, start
-from ._strictness import Level, describe_unknown_level, requested_level
+from ._strictness import describe_unknown_value, is_strict
 
 _LOG_LINES = 40
 _PERIOD = pytest.StashKey[_tracker.Period]()
@@ -47,22 +47,12 @@ class _Scope(Hearsay):
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption(
-        "--hearsay-strict", action="store_true", help="Fails a test that may not have tested its application."
-    )
-    # An optional value would consume the path in `--hearsay-strict PATH`, so each level is part of an option's name.
-    parser.addoption(
-        "--hearsay-strict=true", action="store_true", dest="hearsay_strict", help="The same as --hearsay-strict."
-    )
-    parser.addoption(
-        "--hearsay-strict=all",
-        action="store_true",
-        dest="hearsay_strict_all",
-        help="Fails a test for every warning that it does not accept by name.",
+        "--hearsay-strict", action="store_true", help="Fails a test for every warning that it does not accept by name."
     )
 
 
 def pytest_terminal_summary(terminalreporter: "pytest.TerminalReporter") -> None:
-    if text := describe_unknown_level():
+    if text := describe_unknown_value():
         terminalreporter.write_line(text, yellow=True)
 
 
@@ -139,7 +129,7 @@ def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") 
         with suppress(OSError, HearsayError):
             period.settle()
             period.take_doubts()
-            logs = [_describe(ledger.group) for ledger in period.ledgers() if ledger.is_open]
+            logs = [_describe(ledger) for ledger in period.ledgers() if ledger.is_open]
             item.add_report_section(call.when, "hearsay", "\n\n".join(logs))
     outcome = yield
     error = call.excinfo.value if call.excinfo else None
@@ -151,25 +141,13 @@ def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") 
 
 def _check(period: _tracker.Period, config: pytest.Config) -> None:
     _fail_if_unmatched(period)
-    doubts, caveats = period.take_doubts()
-    level = _level(config)
-    if level == Level.ALL:
-        doubts += caveats
-    elif caveats:
-        heading = "Hearsay cannot tell whether a fault reached the application, or a check is complete:"
-        _warn("\n  ".join([heading, *caveats]) + "\nTo make this warning an error, add --hearsay-strict=all.")
-    if not doubts:
-        return
-    text = "\n  ".join(["The test passed, but may not have tested the application:", *doubts])
-    if level != Level.OFF:
-        pytest.fail(text, pytrace=False)
-    _warn(f"{text}\nTo make this an error, add --hearsay-strict.")
-
-
-def _level(config: pytest.Config) -> Level:
-    if config.getoption("hearsay_strict_all"):
-        return Level.ALL
-    return max(requested_level(), Level.STRICT if config.getoption("hearsay_strict") else Level.OFF)
+    doubts, unsettled = period.take_doubts()
+    if is_strict() or config.getoption("hearsay_strict"):
+        doubts += unsettled
+    elif unsettled:
+        _warn(describe_warnings(unsettled))
+    if doubts:
+        pytest.fail(str(DoubtfulPassError(doubts)), pytrace=False)
 
 
 def _warn(text: str) -> None:
@@ -177,7 +155,7 @@ def _warn(text: str) -> None:
     try:
         warnings.warn(warning, stacklevel=1)
     except DoubtfulPassWarning:
-        # Only the strict option fails a test, also in a suite that runs with -W error.
+        # Only strict mode fails a test for a warning, also in a suite that runs with -W error.
         warnings.showwarning(warning, DoubtfulPassWarning, __file__, 0)
 
 
@@ -186,5 +164,5 @@ def _fail_if_unmatched(period: _tracker.Period) -> None:
         pytest.fail(str(UnmatchedFaultError(unmatched)), pytrace=False)
 
 
-def _describe(group: _tracker.TrackedGroup) -> str:
-    return "\n".join([f"Event log of {group.url}:", *group.log().splitlines()[-_LOG_LINES:]])
+def _describe(ledger: _tracker.Ledger) -> str:
+    return "\n".join([f"Event log of {ledger.url}:", *ledger.group.log().splitlines()[-_LOG_LINES:]])

@@ -24,7 +24,7 @@ def test_acceptance_covers_one_name_in_one_test(pytester, hearsay_server, monkey
     monkeypatch.setenv("HEARSAY_TOKEN", hearsay_server.token)
     pytester.makepyfile(SUITE)
 
-    result = pytester.runpytest_subprocess("--hearsay-strict")
+    result = pytester.runpytest_subprocess()
 
     result.assert_outcomes(passed=1, failed=1)
     result.stdout.fnmatch_lines(['*accept_doubt("missed-fault")*', "FAILED*zero-count*"])

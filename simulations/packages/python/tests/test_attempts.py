@@ -1,4 +1,4 @@
-"""Strict mode judges an outage by the attempts of the test's process, and only warns where it cannot see them."""
+"""The plugin judges an outage by the attempts of the test's process, and only warns where it cannot see them."""
 
 pytest_plugins = ["pytester"]
 
@@ -54,7 +54,7 @@ def test_attempts_during_an_outage_decide_the_verdict(pytester, hearsay_server, 
     monkeypatch.setenv("HEARSAY_TOKEN", hearsay_server.token)
     pytester.makepyfile(SUITE)
 
-    result = pytester.runpytest_subprocess("--hearsay-strict")
+    result = pytester.runpytest_subprocess()
 
     result.assert_outcomes(passed=5, failed=2, warnings=3)
     result.stdout.fnmatch_lines(["*warnings summary*", "*gives_up*", "*child_process_tries", "*too_early"])

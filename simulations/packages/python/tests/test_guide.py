@@ -45,7 +45,12 @@ def test_create_and_connect(hearsay, row):
 def test_method(hearsay, row):
     [code] = code_in(row[0])
     assert code in METHODS, "No test runs this row."
-    METHODS[code](lambda group: eval(f"group.{code}", {"group": group, "timedelta": timedelta}), hearsay)
+
+    def run(group):
+        group.accept_doubt("no-application")  # The rows are about the group's own methods.
+        return eval(f"group.{code}", {"group": group, "timedelta": timedelta})
+
+    METHODS[code](run, hearsay)
 
 
 METHODS = {}

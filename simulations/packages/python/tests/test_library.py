@@ -48,7 +48,7 @@ def test_a_fault_lists_the_connections_and_commands_that_it_affected(hearsay):
     assert (status.required, len(status.connections), len(status.commands)) == (True, 1, 1)
 
 
-def test_a_group_lists_its_doubts_and_caveats(hearsay):
+def test_a_group_lists_its_doubts_and_warnings(hearsay):
     group = hearsay.single()
     assert [(doubt.name, doubt.about) for doubt in group.doubts()] == [("no-application", "group")]
 
@@ -56,7 +56,8 @@ def test_a_group_lists_its_doubts_and_caveats(hearsay):
         client.sendall(b"INCR orders\r\n")
         assert client.recv(10) == b":1\r\n"
     group.inject("crash")
-    assert [(caveat.name, caveat.follows_last_command) for caveat in group.caveats()] == [("unseen-attempt", True)]
+    assert [(each.name, each.follows_last_command) for each in group.warnings()] == [("unseen-attempt", True)]
+    group.accept_doubt("missed-fault")
 
 
 def test_lose_writes_is_an_async_context_manager(async_hearsay):
@@ -74,7 +75,10 @@ def test_options_are_translated(hearsay):
     group = hearsay.managed(down_after="5s")
     group.inject("failover", old_connections="readonly")
     assert group.reader.port != group.port
-    assert hearsay.sentinel(master_name="m").master_name == "m"
+    sentinels = hearsay.sentinel(master_name="m")
+    assert sentinels.master_name == "m"
+    for each in group, sentinels:
+        each.accept_doubt("no-application")
 
 
 def test_bad_input_names_the_field(hearsay):
@@ -87,7 +91,9 @@ def test_bad_input_names_the_field(hearsay):
     ("by", "text"), [(2, "2s"), (0.1, "100ms"), (timedelta(microseconds=1500), "1500us"), ("3ms", "3ms")]
 )
 def test_a_duration_is_seconds_a_timedelta_or_text_and_other_numbers_stay(hearsay, by, text):
-    fault = hearsay.single().inject("delay-reply", by=by, times=2, duration=timedelta(minutes=1), optional=True)
+    group = hearsay.single()
+    group.accept_doubt("no-application")
+    fault = group.inject("delay-reply", by=by, times=2, duration=timedelta(minutes=1), optional=True)
     assert set(fault.status().text.split(", ")) >= {f"by = {text}", "times = 2", "for = 60s"}
 
 
@@ -101,6 +107,7 @@ def test_groups_and_waits_take_seconds(hearsay):
 
 def test_lose_writes_is_unmatched_if_nothing_was_written(hearsay):
     group = hearsay.managed()
+    group.accept_doubt("no-application")
     with group.lose_writes() as lost:
         pass
     assert lost.count == 0
@@ -111,6 +118,7 @@ def test_lose_writes_is_unmatched_if_nothing_was_written(hearsay):
 
 def test_the_async_api_has_every_method_and_attribute(hearsay):
     group = hearsay.single()
+    group.accept_doubt("no-application")
     fault = group.inject("heal")
     for blocking, wrapper in (hearsay, AsyncHearsay), (group, AsyncGroup), (fault, AsyncFault):
         public = {name for name in dir(blocking) if not name.startswith("_")} - {"close"}

@@ -16,7 +16,7 @@ def test_the_example_fails_until_it_is_fixed(tmp_path, monkeypatch, server):
 
     def run(text):
         (tmp_path / "test_example.py").write_text(text)
-        command = [sys.executable, "-m", "pytest", "--hearsay-strict"]
+        command = [sys.executable, "-m", "pytest"]
         return subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
 
     assert "None == 'paid'" in run(source).stdout

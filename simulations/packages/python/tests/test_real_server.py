@@ -1,4 +1,4 @@
-"""Real servers, and passes that are doubtful."""
+"""Tests on real servers."""
 
 import socket
 import subprocess
@@ -38,18 +38,6 @@ def test_a_fault_lists_the_commands_that_it_hit(hearsay):
     assert group.call("GET", "photo", database=1) == b"\xff"
 
 
-@pytest.mark.parametrize(("option", "outcome"), [("-Werror", "passed"), ("--hearsay-strict", "failed")])
-def test_only_the_strict_option_fails_a_doubtful_pass(pytester, hearsay_server, monkeypatch, option, outcome):
-    monkeypatch.setenv("HEARSAY_URL", hearsay_server.url)
-    monkeypatch.setenv("HEARSAY_TOKEN", hearsay_server.token)
-    pytester.makepyfile("def test_nothing(hearsay): hearsay.single().inject('crash', 'master')")
-
-    result = pytester.runpytest_subprocess(option)
-
-    result.assert_outcomes(**{outcome: 1})
-    assert "No application connected" in result.stdout.str()
-
-
 SWITCHED_SUITE = """
 import pytest
 
@@ -75,7 +63,7 @@ def test_a_fault_that_the_suites_server_cannot_have_skips_its_test(pytester, hea
     monkeypatch.setenv("HEARSAY_SERVER", "redis-server")
     pytester.makepyfile(SWITCHED_SUITE)
 
-    result = pytester.runpytest_subprocess("-rs", "--hearsay-strict")
+    result = pytester.runpytest_subprocess("-rs")
 
     result.assert_outcomes(skipped=2, failed=2)
     result.stdout.fnmatch_lines(["SKIPPED*clock-jump needs control of the clocks*"])

@@ -42,9 +42,11 @@ def test_fails_shared_group(shared):
     miss(shared)
 
 def test_passes_after_another_test_missed(shared):
+    shared.accept_doubt("no-application")
     shared.inject("clock-jump", by=1)
 
 def test_passes_optional(shared):
+    shared.accept_doubt("no-application")
     miss(shared, optional=True)
 
 def test_fails_context_manager(hearsay):
@@ -68,6 +70,7 @@ def test_fails_async(async_hearsay):
 
 def test_passes_when_it_expects_the_report(hearsay):
     with pytest.raises(package.UnmatchedFaultError), hearsay.single() as group:
+        group.accept_doubt("no-application")
         miss(group)
 
 def test_skips(hearsay):
@@ -153,6 +156,7 @@ miss(package.Hearsay(os.environ["HEARSAY_URL"], os.environ["HEARSAY_TOKEN"]).sin
 
 def test_teardown(hearsay, request):
     group = hearsay.single()
+    group.accept_doubt("no-application")
     request.addfinalizer(lambda: miss(group))
 
 def test_last():

@@ -81,9 +81,9 @@ expire_a_lock() {
 # run RECIPE CODE EXPECTED_VERDICT
 run() {
     "$1" "$2"
-    unmatched=$(api DELETE "$group" | jq -r '.unmatchedFaults[].text')
-    echo "$1: $2 $verdict${unmatched:+, but this fault never matched: $unmatched}"
-    [ "$verdict" = "$3" ] && [ -z "$unmatched" ]
+    untested=$(api DELETE "$group" | jq -r '.unmatchedFaults[].text, .doubts[].text')
+    echo "$1: $2 $verdict${untested:+, but it has tested nothing: $untested}"
+    [ "$verdict" = "$3" ] && [ -z "$untested" ]
 }
 
 run lose_a_reply count_with_a_counter fails

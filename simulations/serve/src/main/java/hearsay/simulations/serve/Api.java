@@ -122,26 +122,17 @@ final class Api {
     }
 
     private HttpResponse removeGroup(Request request) {
-        request.fields().rejectUnknown();
-        var doubts = JsonViews.doubts(groupOf(request));
-        var caveats = JsonViews.caveats(groupOf(request));
+        var doubts = new DoubtReport(groupOf(request), request.fields());
         var unmatched =
                 groups.remove(request.pathParameter("group")).nemesis().faults().stream()
                         .filter(InjectedFault::isUnmatched)
                         .map(JsonViews::fault)
                         .toList();
-        var result = new JsonObject().put("unmatchedFaults", unmatched).put("doubts", doubts);
-        return json(200, withCaveats(result, caveats));
+        return json(200, doubts.addTo(new JsonObject().put("unmatchedFaults", unmatched)));
     }
 
     private static JsonObject listDoubts(ServedGroup group, Request request) {
-        request.fields().rejectUnknown();
-        var result = new JsonObject().put("doubts", JsonViews.doubts(group));
-        return withCaveats(result, JsonViews.caveats(group));
-    }
-
-    private static JsonObject withCaveats(JsonObject result, List<JsonObject> caveats) {
-        return caveats.isEmpty() ? result : result.put("caveats", caveats);
+        return new DoubtReport(group, request.fields()).addTo(new JsonObject());
     }
 
     private static JsonObject selectNodes(ServedGroup group, Request request) {

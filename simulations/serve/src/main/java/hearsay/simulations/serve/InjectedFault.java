@@ -2,7 +2,7 @@ package hearsay.simulations.serve;
 
 import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.group.GroupNemesis;
-import hearsay.simulations.hosting.FaultWatch;
+import hearsay.simulations.hosting.TestDoubt;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -37,16 +37,10 @@ record InjectedFault(int id, GroupNemesis.Injected fault, boolean isOptional) {
     }
 
     /// Explains why a fault that had an effect may not have tested the application.
-    Optional<FaultWatch.Doubt> doubt() {
+    Optional<TestDoubt> doubt() {
         return isOptional || appliedCount().orElse(0) == 0
                 ? Optional.empty()
                 : fault.watch().doubt();
-    }
-
-    Optional<FaultWatch.Doubt> caveat() {
-        return isOptional || appliedCount().orElse(0) == 0
-                ? Optional.empty()
-                : fault.watch().caveat();
     }
 
     boolean followsLastCommand() {

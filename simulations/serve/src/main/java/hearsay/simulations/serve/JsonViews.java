@@ -7,13 +7,11 @@ import hearsay.simulations.fault.LiveTargetResolver;
 import hearsay.simulations.fault.TargetSelector;
 import hearsay.simulations.hosting.ClientKeys;
 import hearsay.simulations.hosting.CommandRecord;
-import hearsay.simulations.hosting.FaultWatch;
 import hearsay.simulations.hosting.ManagedGroup;
 import hearsay.simulations.hosting.NodeGroup;
 import hearsay.simulations.hosting.ServerGroup;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateEncodingException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -135,52 +133,6 @@ final class JsonViews {
                                 .limit(MAX_FAULT_COMMANDS)
                                 .map(JsonViews::command)
                                 .toList());
-    }
-
-    /// Returns the reasons why a test of this group may pass without having tested its application.
-    static List<JsonObject> doubts(ServedGroup group) {
-        List<JsonObject> doubts = new ArrayList<>();
-        for (var doubt : ((FaultWatch.Source) group.nodes()).doubts())
-            doubts.add(groupDoubt(doubt));
-        if (group.spec().ignoresModule())
-            doubts.add(
-                    doubt(
-                            "group",
-                            null,
-                            new FaultWatch.Doubt(
-                                    "ignored-module",
-                                    "Hearsay's nodes ignore loadmodule. Use a real server for modules.",
-                                    false)));
-        for (InjectedFault fault : group.nemesis().faults())
-            fault.doubt().ifPresent(doubt -> doubts.add(doubt("fault", fault.id(), doubt)));
-        return doubts;
-    }
-
-    /// Returns the warnings that fail a test only at the strict level `all`.
-    static List<JsonObject> caveats(ServedGroup group) {
-        List<JsonObject> caveats = new ArrayList<>();
-        for (var caveat : ((FaultWatch.Source) group.nodes()).caveats())
-            caveats.add(groupDoubt(caveat));
-        for (InjectedFault fault : group.nemesis().faults())
-            fault.caveat().ifPresent(caveat -> caveats.add(faultCaveat(fault, caveat)));
-        return caveats;
-    }
-
-    private static JsonObject faultCaveat(InjectedFault fault, FaultWatch.Doubt caveat) {
-        return doubt("fault", fault.id(), caveat)
-                .put("followsLastCommand", fault.followsLastCommand());
-    }
-
-    private static JsonObject groupDoubt(FaultWatch.Doubt doubt) {
-        return doubt(doubt.isFinal() ? "command" : "group", null, doubt);
-    }
-
-    private static JsonObject doubt(String about, @Nullable Integer fault, FaultWatch.Doubt doubt) {
-        return new JsonObject()
-                .put("about", about)
-                .put("fault", fault)
-                .put("text", doubt.text())
-                .put("name", doubt.name());
     }
 
     static JsonObject command(CommandRecord command) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.json.JSONObject;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,22 @@ final class DoubtsIT {
                     .doesNotContain("No application");
             write(group);
             assertThat(doubts(group)).isEqualTo("[]");
+        }
+    }
+
+    @Test
+    void request_states_what_its_test_intends() {
+        try (var group = API.create("type: managed, downAfter: 1m")) {
+            group.inject("fault: failover");
+            assertThat(group.get("/doubts?addressGiven=false").query("/doubts/0/hint"))
+                    .asString()
+                    .contains("accept=no-application");
+            group.await("until: failover");
+            assertThat(doubts(group)).contains("no-application");
+            for (String query : List.of("addressGiven=false", "accept=zero-count,no-application"))
+                assertThat(group.get("/doubts?" + query).getJSONArray("doubts")).isEmpty();
+            assertThatThrownBy(() -> group.get("/doubts?accept=no-app"))
+                    .hasMessageContaining("there is no doubt 'no-app'");
         }
     }
 

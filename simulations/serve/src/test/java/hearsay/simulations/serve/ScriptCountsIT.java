@@ -48,8 +48,7 @@ final class ScriptCountsIT {
 
             for (String key : List.of("sent", "loaded", "mixed", "queue:7", "function")) {
                 group.get("/executions?command=@write&key=" + key);
-                assertThat(group.get("/doubts").toString())
-                        .contains("script-count", "on " + key + " may be too low");
+                assertThat(group.get("/doubts").toString()).contains("on " + key + " may be too low");
             }
         }
     }
@@ -76,7 +75,7 @@ final class ScriptCountsIT {
                         .as(query)
                         .isOne();
             assertThat(group.get("/doubts").getJSONArray("doubts")).isEmpty();
-            assertThat(group.get("/doubts").has("caveats")).isFalse();
+            assertThat(group.get("/doubts").getJSONArray("warnings")).isEmpty();
         }
     }
 }

@@ -3,6 +3,7 @@ package hearsay.simulations.group;
 import hearsay.node.fault.ApplicationTraffic;
 import hearsay.simulations.hosting.CommandRecord;
 import hearsay.simulations.hosting.FaultWatch;
+import hearsay.simulations.hosting.TestDoubt;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,7 +23,7 @@ record ClientFaultWatch(ApplicationTraffic.Window hits) implements FaultWatch {
     }
 
     @Override
-    public Optional<Doubt> doubt() {
+    public Optional<TestDoubt> doubt() {
         return Optional.empty();
     }
 }

@@ -10,6 +10,7 @@ import hearsay.node.version.ServerVersion;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// The purpose of a command, according to the command table. It tells an application's use of the
 /// nodes from the traffic that its library causes at moments of its own choice.
@@ -29,6 +30,8 @@ enum CommandPurpose {
     private static final Set<String> DATA_CATEGORIES =
             Set.of("read", "write", "pubsub", "blocking", "transaction");
     private static final Set<String> MANAGEMENT_CATEGORIES = Set.of("admin", "scripting");
+    private static final Pattern STATE_QUERIES =
+            Pattern.compile("info|role|config\\|get|cluster\\|(info|nodes|slots|shards|links|replicas)");
 
     static CommandPurpose of(LoggedCommand command) {
         return of(command.command());
@@ -39,6 +42,14 @@ enum CommandPurpose {
         Command command = ALL_VERSIONS.lookup(Arguments.of(args));
         if (command == null) return of(args[0].toLowerCase(Locale.ROOT)) == DATA;
         return of(command.fullName()) != HOUSEKEEPING && !command.is(Flag.HEALTH_CHECK);
+    }
+
+    /// Returns whether a test's own call only reads data or the state of a node, as GET and INFO do.
+    static boolean isQuery(String... args) {
+        Command command = ALL_VERSIONS.lookup(Arguments.of(args));
+        if (command == null) return args[0].equalsIgnoreCase("sentinel");
+        return command.categories().contains("read")
+                || STATE_QUERIES.matcher(command.fullName()).matches();
     }
 
     /// @param name a full name in lower case, such as `client|setinfo`

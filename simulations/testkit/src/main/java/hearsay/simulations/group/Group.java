@@ -15,6 +15,7 @@ import hearsay.simulations.hosting.FaultWatch;
 import hearsay.simulations.hosting.Launching;
 import hearsay.simulations.hosting.NodeGroup;
 import hearsay.simulations.hosting.ProtocolRecording;
+import hearsay.simulations.hosting.TestDoubt;
 import hearsay.simulations.hosting.TimedOut;
 import hearsay.simulations.junit.WriteLoss;
 import hearsay.simulations.reply.ReplyTree;
@@ -159,6 +160,7 @@ public abstract class Group
 
     @Override
     public ProtocolRecording recordProtocol() {
+        markAsTestOfNodes();
         var current = recording;
         if (current == null)
             current = new GroupRecording(this, Objects.requireNonNull(earlierEvents));
@@ -218,6 +220,7 @@ public abstract class Group
     /// Returns the current master if an ordered failover has promoted it and no wait has reported
     /// that yet. Otherwise waits for the next one.
     int awaitFailover(int currentMasterPort, IntSupplier awaitNext) {
+        markAsTestOfNodes();
         boolean isOrdered =
                 unawaitedMasters.contains(currentMasterPort)
                         && node(currentMasterPort).isResponsive();
@@ -597,16 +600,18 @@ public abstract class Group
     }
 
     @Override
-    public List<FaultWatch.Doubt> doubts() {
-        return doubts.list(recording == null && !isTestOfNodes);
+    public boolean needsApplication(boolean isAddressGiven) {
+        boolean assertsThroughKit = isTestOfNodes || watches.hasTestReadOutcome();
+        // A client may also have got the address of a single node.
+        return !assertsThroughKit || isAddressGiven || clientFaults.log().recentTotal() > 0;
     }
 
     @Override
-    public List<FaultWatch.Doubt> caveats() {
+    public List<TestDoubt> doubts(boolean needsApplication) {
         backend.flushEvents();
-        List<FaultWatch.Doubt> caveats = new ArrayList<>(doubts.caveats());
-        caveats.addAll(clientFaults.caveats());
-        return caveats;
+        List<TestDoubt> all = new ArrayList<>(doubts.list(needsApplication));
+        all.addAll(clientFaults.doubts());
+        return all;
     }
 
     @Override

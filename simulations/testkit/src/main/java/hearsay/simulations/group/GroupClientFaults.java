@@ -6,7 +6,7 @@ import hearsay.node.fault.LoggedCommand;
 import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.hosting.ClientFaultStatus;
 import hearsay.simulations.hosting.CommandRecord;
-import hearsay.simulations.hosting.FaultWatch;
+import hearsay.simulations.hosting.TestDoubt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -105,9 +105,9 @@ public final class GroupClientFaults {
                 .orElseThrow(() -> new IllegalArgumentException("there is no client fault " + id));
     }
 
-    /// Returns a caveat for each fault on any command that hit no command on data, although the
+    /// Returns a warning for each fault on any command that hit no command on data, although the
     /// application sent some.
-    List<FaultWatch.Doubt> caveats() {
+    List<TestDoubt> doubts() {
         if (log().recent().stream().noneMatch(GroupClientFaults::isData)) return List.of();
         return all().stream()
                 .filter(this::hasMissedData)
@@ -126,12 +126,10 @@ public final class GroupClientFaults {
         return CommandPurpose.of(command) == CommandPurpose.DATA;
     }
 
-    private static FaultWatch.Doubt describeMiss(ClientFaultStatus fault) {
-        return new FaultWatch.Doubt(
-                "missed-fault",
+    private static TestDoubt describeMiss(ClientFaultStatus fault) {
+        return TestDoubt.Kind.POSSIBLE_USE.because(
                 "'%s' hit only commands without data, such as PING or QUIT, which libraries also send unasked. Give it a command or a key."
-                        .formatted(fault.text()),
-                false);
+                        .formatted(fault.text()));
     }
 
     private static ClientFaultStatus toStatus(ClientFaults.Status status) {

@@ -7,7 +7,8 @@ import hearsay.node.fault.CommandLog;
 import hearsay.node.fault.ForeignCommands;
 import hearsay.node.fault.LoggedCommand;
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.hosting.FaultWatch;
+import hearsay.simulations.hosting.TestDoubt;
+import hearsay.simulations.hosting.TestDoubt.Kind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +21,7 @@ final class GroupDoubts {
 
     private final CommandLog log;
     private final NodeFaultWatches watches;
-    private final Map<CommandFilter, FaultWatch.Doubt> zeroCounts = new LinkedHashMap<>();
+    private final Map<CommandFilter, TestDoubt> zeroCounts = new LinkedHashMap<>();
     private final Map<CommandFilter, String> scriptCounts = new LinkedHashMap<>();
 
     GroupDoubts(CommandLog log, NodeFaultWatches watches) {
@@ -64,9 +65,9 @@ final class GroupDoubts {
         if (others.isEmpty()) return;
         zeroCounts.put(
                 filter,
-                script == null
-                        ? finalDoubt("zero-count", describeZero(filter, others))
-                        : finalDoubt("script-count", script + " The count was 0."));
+                doubt(
+                        Kind.ZERO_COUNT,
+                        script == null ? describeZero(filter, others) : script + " The count was 0."));
     }
 
     private static String describeZero(CommandFilter filter, List<String> sent) {
@@ -92,8 +93,8 @@ final class GroupDoubts {
     }
 
     /// @param needsApplication false for a test of the nodes themselves
-    synchronized List<FaultWatch.Doubt> list(boolean needsApplication) {
-        List<FaultWatch.Doubt> doubts = new ArrayList<>();
+    synchronized List<TestDoubt> list(boolean needsApplication) {
+        List<TestDoubt> doubts = new ArrayList<>();
         if (needsApplication && !log.traffic().wasUsed()) {
             watches.logWaitingCommands();
             if (!log.traffic().wasUsed()) doubts.add(noApplication());
@@ -101,35 +102,26 @@ final class GroupDoubts {
         for (String name : log.traffic().unknownCommands())
             if (isRealCommand(name))
                 doubts.add(
-                        finalDoubt(
-                                "unknown-command",
+                        doubt(
+                                Kind.UNKNOWN_COMMAND,
                                 "The application sent %s, which these nodes do not have. Choose a version or a real server that has it."
                                         .formatted(names(List.of(name)))));
         doubts.addAll(zeroCounts.values());
+        scriptCounts.forEach((filter, text) -> {
+            if (!zeroCounts.containsKey(filter)) doubts.add(doubt(Kind.SCRIPT_COUNT, text));
+        });
         return doubts;
     }
 
-    synchronized List<FaultWatch.Doubt> caveats() {
-        return scriptCounts.entrySet().stream()
-                .filter(count -> !zeroCounts.containsKey(count.getKey()))
-                .map(count -> finalDoubt("script-count", count.getValue()))
-                .toList();
+    private TestDoubt noApplication() {
+        return Kind.NO_APPLICATION.because(
+                watches.hideAttempts()
+                        ? "No application connected while these nodes were running, and attempts during their outage cannot be seen. Use the application before or after the fault too, to show that it has their address."
+                        : "No application connected to these nodes. Check that it uses their address.");
     }
 
-    private FaultWatch.Doubt noApplication() {
-        if (watches.hideAttempts())
-            return new FaultWatch.Doubt(
-                    "unseen-attempt",
-                    "No application connected while these nodes were running, and attempts during their outage cannot be seen. Use the application before or after the fault too, to show that it has their address.",
-                    false);
-        return new FaultWatch.Doubt(
-                "no-application",
-                "No application connected to these nodes. Check that it uses their address.",
-                false);
-    }
-
-    private static FaultWatch.Doubt finalDoubt(String name, String text) {
-        return new FaultWatch.Doubt(name, CommandLines.printable(text), true);
+    private static TestDoubt doubt(Kind kind, String text) {
+        return kind.because(CommandLines.printable(text));
     }
 
     /// Libraries probe for subcommands, and send Sentinels commands that only nodes have. Neither

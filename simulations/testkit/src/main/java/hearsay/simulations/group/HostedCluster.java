@@ -285,6 +285,7 @@ public final class HostedCluster extends Group implements ClusterGroup {
 
     @Override
     public void awaitDown(int port, Duration timeout) {
+        markAsTestOfNodes();
         await(
                 () -> {
                     var view = node(port).memberView();

@@ -7,6 +7,8 @@ import hearsay.node.fault.LoggedCommand;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.hosting.CommandRecord;
 import hearsay.simulations.hosting.FaultWatch;
+import hearsay.simulations.hosting.TestDoubt;
+import hearsay.simulations.hosting.TestDoubt.Kind;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +25,7 @@ import java.util.stream.Stream;
 /// A fault has reached the application if it met its commands, broke its connections, or hit data
 /// that it had written and that the test then read. The kernel refuses connections to a node that
 /// is down, so nobody sees those attempts. They are assumed if the application was using the shard,
-/// and a pass that rests only on that assumption gets a caveat.
+/// and a pass that rests only on that assumption gets a warning.
 ///
 /// Only commands on [data][CommandPurpose#DATA] are evidence, because a library reconnects and
 /// polls whenever it likes. An application that sends none only monitors the nodes, and then all
@@ -213,33 +215,15 @@ final class NodeFaultWatch implements FaultWatch {
     }
 
     @Override
-    public Optional<Doubt> doubt() {
-        return findMiss().filter(_ -> isMissStrict());
-    }
-
-    @Override
-    public Optional<Doubt> caveat() {
-        Optional<Doubt> miss = findMiss();
-        if (miss.isEmpty()) return findWeakEvidence();
-        return isMissStrict() ? Optional.empty() : miss;
-    }
-
-    /// A test that uses the application after a fault on nodes may intend to show that the fault
-    /// does no harm, so strict mode lets it pass. The same holds for commands that do not count as
-    /// use: the test may have waited for a reconnection or a health check.
-    private boolean isMissStrict() {
-        if (followsLastCommand()) return true;
-        return isBetweenNodes()
-                && !window.isFull()
-                && mastersOf(backend).equals(formerMasters)
-                && window.commands().stream().noneMatch(this::isAffected);
-    }
-
-    private Optional<Doubt> findMiss() {
+    public Optional<TestDoubt> doubt() {
         var log = backend.clientFaults().log();
         // A group that no application has used has a doubt of its own.
-        if (!log.isRecording() || !log.traffic().wasUsed() || hasReachedApplication())
-            return Optional.empty();
+        if (!log.isRecording() || !log.traffic().wasUsed() || isBusy()) return Optional.empty();
+        return findMiss().or(this::findWeakEvidence);
+    }
+
+    private Optional<TestDoubt> findMiss() {
+        if (hasReachedApplication()) return Optional.empty();
         boolean isOnOtherShard =
                 !isBetweenNodes()
                         && shards.size() < backend.nodes().size()
@@ -252,48 +236,63 @@ final class NodeFaultWatch implements FaultWatch {
         return Optional.of(explain(isOnOtherShard));
     }
 
-    private Optional<Doubt> findWeakEvidence() {
-        var log = backend.clientFaults().log();
-        if (!log.isRecording() || !log.traffic().wasUsed() || isBusy()) return Optional.empty();
+    /// Returns whether the fault has met commands that do not count as use. The test may have waited
+    /// for those, as for a reconnection or a health check.
+    private boolean hasMetPossibleUse() {
+        if (window.isFull()) return true;
+        if (isBetweenNodes())
+            return window.commands().stream().anyMatch(this::isAffected)
+                    || (!followsLastCommand() && !mastersOf(backend).equals(formerMasters));
+        if (scope == Scope.PAUSE && !hidesAttempts && mastersOf(backend).equals(formerMasters))
+            return commandsDuring().anyMatch(command -> ports.contains(command.node()));
+        return !followsLastCommand() && usesSince().isEmpty();
+    }
+
+    private Optional<TestDoubt> findWeakEvidence() {
         if (!hasReachedApplication())
             return hasMovedToOtherShards()
                     ? Optional.of(
                             doubt(
-                                    "other-shard",
+                                    Kind.IDLE_TARGET,
                                     "The application used only the other shards during '%s'."))
                     : Optional.empty();
         if (hasStayedOnReplacedMaster())
             return Optional.of(
                     doubt(
-                            "missed-fault",
+                            Kind.MISSED_FAULT,
                             "After '%s', the application used only the old master, which refused nothing. Wait until the group is healthy, and then use the application."));
         if (isDataChecked() || hasSubscriber()) return Optional.empty();
         if (hidesAttempts && usesSince().isEmpty())
             return Optional.of(
                     doubt(
-                            "unseen-attempt",
+                            Kind.UNSEEN_ATTEMPT,
                             "'%s' came after the last command that a node received. The nodes cannot see attempts during an outage, so assert that the application met the error."));
         if (!mastersOf(backend).equals(formerMasters)) return Optional.empty();
         if (hasHitUnusedReplicas())
             return Optional.of(
                     doubt(
-                            "unused-replica",
+                            Kind.IDLE_TARGET,
                             "'%s' hit only replicas, and nothing shows that the application read from them or waited for them."));
         if (scope == Scope.OUTAGE && precedesFirstUse() && areTargetsResponsive())
             return Optional.of(
                     doubt(
-                            "unseen-attempt",
+                            Kind.UNSEEN_ATTEMPT,
                             "'%s' ended before its nodes received their first command. The nodes cannot see attempts during an outage, so assert that the application met the error."));
         return Optional.empty();
     }
 
-    /// After an ordered failover, Sentinels let the old master serve for some more seconds.
+    /// After an ordered failover, Sentinels let the old master serve for some more seconds. A test
+    /// that writes meanwhile and then reads the data itself is about exactly that.
     private boolean hasStayedOnReplacedMaster() {
         List<LoggedCommand> since = window.commands().stream().filter(this::isData).toList();
         return scope == Scope.NODES
                 && backend.nodes().stream().anyMatch(node -> isSentinel.test(node.port()))
                 && !formerMasters.containsAll(mastersOf(backend))
+                && backend.nodes().stream()
+                        .filter(node -> formerMasters.contains(node.port()))
+                        .allMatch(GroupNode::isResponsive)
                 && !since.isEmpty()
+                && !(hasTestReadData && since.stream().anyMatch(command -> mayWrite(command.command())))
                 && since.stream()
                         .allMatch(command ->
                                 formerMasters.contains(command.node())
@@ -401,37 +400,39 @@ final class NodeFaultWatch implements FaultWatch {
                 || (shards.contains(command.node()) && isData(command));
     }
 
-    private Doubt explain(boolean isOnOtherShard) {
+    private TestDoubt explain(boolean isOnOtherShard) {
         if (isOnOtherShard)
             return doubt(
-                    "other-shard",
+                    Kind.OTHER_SHARD,
                     "'%s' hit a shard that received none of the application's reads and writes. Choose a target such as 'master of key K'.");
+        if (hasMetPossibleUse())
+            return doubt(Kind.POSSIBLE_USE, "'%s' met none of the application's reads and writes.");
         if (hidesAttempts)
             return doubt(
-                    "unseen-attempt",
+                    Kind.MISSED_FAULT,
                     "No node received a command from the application during or after '%s', and its attempts to connect meanwhile cannot be seen. Use the application once the nodes are back.");
         if (scope == Scope.DISCONNECTION && usesSince().isEmpty() && !connections().isEmpty())
             return doubt(
-                    "unseen-attempt",
+                    Kind.MISSED_FAULT,
                     "No node received a command from the application during or after '%s', and its use of a broken connection cannot be seen. Use the application until it has reconnected.");
         if (usesSince().isEmpty())
             return doubt(
-                    "missed-fault",
+                    Kind.MISSED_FAULT,
                     "No node received a command from the application during or after '%s'. Inject the fault before you use the application.");
         if (isBetweenNodes())
             return doubt(
-                    "between-nodes",
+                    Kind.BETWEEN_NODES,
                     "'%s' hit only the traffic between nodes, and the application noticed nothing. Use a client fault such as delay-reply or silence.");
         return doubt(
-                "missed-fault",
+                Kind.MISSED_FAULT,
                 "'%s' met none of the application's commands. Use the application before the fault and while it lasts.");
     }
 
-    private Doubt doubt(String name, String template) {
+    private TestDoubt doubt(Kind kind, String template) {
         String note =
                 window.commands().stream().allMatch(useFilter())
                         ? ""
                         : " Commands without data, such as HELLO, INFO and PING, do not count, because libraries also send them unasked.";
-        return new Doubt(name, template.formatted(text) + note, false);
+        return kind.because(template.formatted(text) + note);
     }
 }

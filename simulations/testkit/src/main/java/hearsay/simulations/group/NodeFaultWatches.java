@@ -15,6 +15,9 @@ final class NodeFaultWatches {
     private final List<NodeFaultWatch> watches = new CopyOnWriteArrayList<>();
     private volatile boolean hasTestData;
 
+    /// The number of faults that preceded the test's last query; -1 if it has made none.
+    private volatile int faultsBeforeQuery = -1;
+
     /// @param shardOf returns the same number for the nodes that hold the same keys
     NodeFaultWatches(Backend backend, ToIntFunction<GroupNode> shardOf, IntPredicate isSentinel) {
         this.isSentinel = isSentinel;
@@ -26,6 +29,7 @@ final class NodeFaultWatches {
     void reset(boolean hasKeys) {
         watches.clear();
         hasTestData = hasKeys;
+        faultsBeforeQuery = -1;
     }
 
     /// @param ports the fault's targets; empty for all nodes
@@ -67,7 +71,14 @@ final class NodeFaultWatches {
                 .toList();
     }
 
+    /// Returns whether the test has queried a node itself since its last fault. An earlier call may
+    /// only have prepared the nodes for an application.
+    boolean hasTestReadOutcome() {
+        return faultsBeforeQuery == watches.size();
+    }
+
     void onCall(String... args) {
+        if (CommandPurpose.isQuery(args)) faultsBeforeQuery = watches.size();
         if (!CommandPurpose.mayConcernState(args)) return;
         hasTestData = true;
         watches.forEach(NodeFaultWatch::onDataCall);

@@ -4,9 +4,6 @@ import java.util.List;
 import java.util.Optional;
 
 /// The effect of one fault on the application under test.
-///
-/// Strict mode fails a test for its doubts, so their conditions must never widen. A new warning is
-/// a caveat, which fails only the level `all`.
 public interface FaultWatch {
 
     /// Every group implements this.
@@ -18,13 +15,14 @@ public interface FaultWatch {
         /// @param ports its targets; none for all nodes
         FaultWatch watchNodes(String text, Scope scope, int... ports);
 
-        /// Returns why a test that has passed may have shown nothing, apart from its faults.
-        List<Doubt> doubts();
+        /// Returns whether the current test must reach an application. It need not if it asserts
+        /// through the kit, and has no client.
+        ///
+        /// @param isAddressGiven whether a client may have the group's address
+        boolean needsApplication(boolean isAddressGiven);
 
-        /// Returns the further warnings, apart from those about faults.
-        default List<Doubt> caveats() {
-            return List.of();
-        }
+        /// Returns the doubts about the current test, apart from those of its faults' watches.
+        List<TestDoubt> doubts(boolean needsApplication);
 
         /// Returns the line on where the servers differ from stock Redis, with its line break.
         default String describeDefaults() {
@@ -53,25 +51,16 @@ public interface FaultWatch {
         WRITES
     }
 
-    /// @param name the name by which a test accepts it
-    /// @param isFinal false if an application may still remove the reason
-    record Doubt(String name, String text, boolean isFinal) {}
-
     /// Returns the `ip:port` of each affected connection.
     List<String> connections();
 
     List<CommandRecord> commands();
 
     /// Explains why the fault may not have tested the application; empty if it has.
-    Optional<Doubt> doubt();
+    Optional<TestDoubt> doubt();
 
     /// Returns whether no node has received a command from the application since the fault began.
     default boolean followsLastCommand() {
         return false;
-    }
-
-    /// Returns a warning that strict mode lets pass; empty if there is a [#doubt].
-    default Optional<Doubt> caveat() {
-        return Optional.empty();
     }
 }

@@ -16,7 +16,8 @@ public interface Launching {
         /// Returns the group's processes; empty if its nodes run in this JVM.
         Optional<Launched> launched();
 
-        /// Records that the current test examines the nodes themselves, and needs no application.
+        /// Records that the current test asserts through the kit, so that it may need no
+        /// application.
         void markAsTestOfNodes();
     }
 

@@ -107,6 +107,7 @@ public final class Cluster extends NodeSet<ClusterNode> {
 
     /// Returns the addresses of all running nodes, initial masters first.
     public List<String> addresses() {
+        onAddressGiven();
         return nodes.stream().filter(ClusterNode::isUp).map(ClusterNode::address).toList();
     }
 

@@ -1,40 +1,43 @@
 package hearsay.simulations.junit;
 
-import java.util.ArrayList;
-import java.util.Collection;
+import hearsay.simulations.hosting.TestDoubt;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// Reports that a test has passed, but may not have tested its application.
+/// Reports that the assertions of a test have held, but that it may not have tested its application.
+/// It uses no class of JUnit, because a program may start nodes without it.
 final class DoubtfulPass {
     private DoubtfulPass() {}
 
-    /// Returns the failure for what the strict level rejects, and warns about the rest.
+    /// Returns the failure for the doubts, or null if there are only warnings. In strict mode, those
+    /// fail the test too.
+    ///
+    /// @param test the subject of the message
+    /// @param warn shows the text of the warnings
     static @Nullable AssertionError report(
-            ExtensionContext context, Collection<String> doubts, Collection<String> caveats) {
-        String configured = context.getConfigurationParameter(StrictLevel.PROPERTY).orElse("");
-        StrictLevel level = StrictLevel.requested().max(StrictLevel.parse(configured));
-        var reasons = new ArrayList<>(doubts);
-        if (level == StrictLevel.ALL) reasons.addAll(caveats);
-        else warnOfCaveats(context, caveats);
-        if (reasons.isEmpty()) return null;
-        String text =
-                "%s passed, but may not have tested the application:\n  %s"
-                        .formatted(context.getDisplayName(), String.join("\n  ", reasons));
-        if (level != StrictLevel.OFF) return new AssertionError(text);
-        context.publishReportEntry("hearsay.warning", text);
-        // Maven and Gradle do not show report entries.
-        System.err.println(
-                "Hearsay warning: " + text + "\nTo make this an error, set -Dhearsay.strict=true.");
+            String test, List<TestDoubt> doubts, boolean isStrict, Consumer<String> warn) {
+        if (doubts.isEmpty()) return null;
+        if (isStrict || !doubts.stream().allMatch(TestDoubt::isWarning))
+            return new AssertionError(
+                    "%s has not shown that it tested the application:%s"
+                            .formatted(
+                                    test,
+                                    list(doubts.stream()
+                                            .filter(doubt -> isStrict || !doubt.isWarning())
+                                            .toList())));
+        warn.accept(
+                "Hearsay cannot tell whether a fault reached the application, or a check is complete. %s has these warnings:%s\nTo make them errors, set -Dhearsay.strict=true."
+                        .formatted(test, list(doubts)));
         return null;
     }
 
-    private static void warnOfCaveats(ExtensionContext context, Collection<String> caveats) {
-        if (caveats.isEmpty()) return;
-        String text =
-                "Hearsay cannot tell whether a fault of %s reached the application, or a check is complete:\n  %s"
-                        .formatted(context.getDisplayName(), String.join("\n  ", caveats));
-        context.publishReportEntry("hearsay.caveat", text);
-        System.err.println(text + "\nTo make this warning an error, set -Dhearsay.strict=all.");
+    private static String list(List<TestDoubt> doubts) {
+        return doubts.stream()
+                .map(doubt ->
+                        "\n  %s If that is intended, call acceptDoubt(\"%s\")."
+                                .formatted(doubt.text(), doubt.kind().keyword()))
+                .collect(Collectors.joining());
     }
 }

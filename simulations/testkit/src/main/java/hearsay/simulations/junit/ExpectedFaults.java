@@ -1,12 +1,12 @@
 package hearsay.simulations.junit;
 
 import hearsay.simulations.hosting.FaultWatch;
+import hearsay.simulations.hosting.TestDoubt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -61,19 +61,15 @@ final class ExpectedFaults {
     }
 
     /// Returns the doubts about the faults that are not optional.
-    List<FaultWatch.Doubt> doubts() {
-        return collect(FaultWatch::doubt);
-    }
-
-    List<FaultWatch.Doubt> caveats() {
-        return collect(FaultWatch::caveat);
-    }
-
-    private List<FaultWatch.Doubt> collect(Function<FaultWatch, Optional<FaultWatch.Doubt>> check) {
+    List<TestDoubt> doubts() {
         return expectations.stream()
                 .filter(fault -> !fault.isOptional)
-                .flatMap(fault -> Optional.ofNullable(fault.watch).flatMap(check).stream())
+                .flatMap(fault -> Optional.ofNullable(fault.watch).flatMap(FaultWatch::doubt).stream())
                 .toList();
+    }
+
+    boolean isEmpty() {
+        return expectations.isEmpty();
     }
 
     /// Records a fault that is complete and has had no effect.
@@ -97,11 +93,11 @@ final class ExpectedFaults {
     }
 
     /// Like [#takeFailure], for nodes that may not belong to a test. Prints a warning instead,
-    /// unless the program is [strict][Strictness] or one of the faults is required.
+    /// unless the program is [judged as a test][Strictness#isJudgedAsTest] or one of the faults is required.
     @Nullable AssertionError takeFailureOrWarn() {
         List<Expectation> unmet = takeUnmet();
         if (unmet.isEmpty()) return null;
-        if (unmet.stream().anyMatch(fault -> fault.isRequired) || Strictness.isStrict())
+        if (unmet.stream().anyMatch(fault -> fault.isRequired) || Strictness.isJudgedAsTest())
             return failure(unmet);
         System.err.println(
                 "Hearsay warning: these faults had no effect:\n"

@@ -48,7 +48,7 @@ public final class Experiment {
     private Experiment(String scenario, boolean isProtocolTest) {
         this.scenario = Objects.requireNonNull(scenario);
         this.isProtocolTest = isProtocolTest;
-        if (StrictLevel.isAllRequested()) add(Option.STRICT, "all");
+        if (Strictness.isStrict()) add(Option.STRICT, "true");
     }
 
     /// Creates an experiment with the seeds 1 to 30.

@@ -1,6 +1,6 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.FaultWatch;
+import hearsay.simulations.hosting.TestDoubt;
 import hearsay.simulations.junit.NodePool.Lease;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
@@ -116,6 +116,7 @@ public final class HearsayExtension
             }
             var fixture = Fixture.of(context, kind);
             if (fixture == null) continue;
+            fixture.nodes().beginTest();
             for (var instance : context.getRequiredTestInstances().getAllInstances()) {
                 inject(instance.getClass(), instance, fixture.nodes());
             }
@@ -132,22 +133,16 @@ public final class HearsayExtension
         release(context);
     }
 
-    /// Releases the nodes, and fails a test that has passed although a fault never fired.
+    /// Releases the nodes, and fails a test that has passed although it has tested nothing.
     private static void release(ExtensionContext context) {
         Throwable earlier = context.getExecutionException().orElse(null);
         AssertionError failure = null;
-        var doubts = new ArrayList<String>();
-        var caveats = new ArrayList<String>();
+        var doubts = new ArrayList<TestDoubt>();
         for (var kind : Kind.values()) {
             var fixture = Fixture.of(context, kind);
             if (fixture == null) continue;
-            if (earlier == null
-                    && context.getTestMethod().isPresent()
-                    && fixture.isUsedBy(context)) {
-                doubts.addAll(doubtsOf(fixture));
-                caveats.addAll(fixture.nodes().caveats());
-                caveats.addAll(fixture.nodes().warnings());
-            }
+            if (earlier != null) fixture.isExercised = true;
+            else if (fixture.isUsedBy(context)) doubts.addAll(fixture.doubtsAfter(context));
             var unapplied =
                     fixture.isUsedBy(context) ? fixture.nodes().takeUnappliedFaults() : null;
             Throwable cause = earlier == null ? unapplied : earlier;
@@ -158,19 +153,22 @@ public final class HearsayExtension
             if (earlier == null) earlier = failure = unapplied;
             else earlier.addSuppressed(unapplied);
         }
-        if (earlier == null) failure = DoubtfulPass.report(context, doubts, caveats);
+        if (earlier == null) failure = judge(context, doubts);
         if (failure != null) throw failure;
     }
 
-    private static List<String> doubtsOf(Fixture fixture) {
-        String server = RequestedServer.find().orElse("");
-        if (server.isEmpty() || !Kind.server(fixture.annotationOf()).isEmpty())
-            return fixture.nodes().doubts();
-        String text =
-                "It ran on Hearsay's nodes, not on %s. Add @Simulated to use that server, or name it in the annotation."
-                        .formatted(server);
-        return fixture.nodes()
-                .doubtsWith(List.of(new FaultWatch.Doubt("other-server", text, true)));
+    /// Returns the failure for the doubts of a test or class, and shows its warnings.
+    static @Nullable AssertionError judge(ExtensionContext context, List<TestDoubt> doubts) {
+        String configured = context.getConfigurationParameter(Strictness.PROPERTY).orElse("");
+        return DoubtfulPass.report(
+                context.getDisplayName(),
+                doubts,
+                Strictness.isStrict() || Strictness.parse(configured),
+                warnings -> {
+                    context.publishReportEntry("hearsay.warning", warnings);
+                    // Maven and Gradle do not show report entries.
+                    System.err.println(warnings);
+                });
     }
 
     @Override
@@ -325,12 +323,20 @@ public final class HearsayExtension
         /// The snapshot that was taken last, until a test or another `@BeforeAll` uses the nodes.
         private @Nullable Object untouchedKeys;
 
+        /// Whether a test has used the nodes, or has failed.
+        private volatile boolean isExercised;
+
+        /// The doubt of the tests that have left the nodes alone.
+        private volatile @Nullable TestDoubt unusedDoubt;
+
         private Fixture(Annotation requested, ExtensionContext context) {
             this.requested = requested;
             ownerId = context.getUniqueId();
             boolean isMethodLevel = context.getTestMethod().isPresent();
             boolean spring = !isMethodLevel && usesSpring(context.getRequiredTestClass());
             lease = Kind.pool().acquire(requested, spring);
+            // An application finds fixed ports in its own configuration.
+            nodes().onLeased(spring || !Kind.ports(requested).equals(Ports.ANY));
         }
 
         @SuppressWarnings("deprecation") // The replacement API requires JUnit 6.
@@ -371,6 +377,33 @@ public final class HearsayExtension
 
         Nodes nodes() {
             return lease.nodes();
+        }
+
+        /// Returns the doubts about a test or class that has passed. A test may leave the nodes of
+        /// its class alone, but then another test of that class has to use them.
+        List<TestDoubt> doubtsAfter(ExtensionContext context) {
+            if (context.getTestMethod().isEmpty())
+                return isOwnedBy(context) && !isExercised
+                        ? Stream.ofNullable(unusedDoubt).toList()
+                        : List.of();
+            var doubts = new ArrayList<>(nodes().doubts());
+            if (!isOwnedBy(context)
+                    && nodes().isUntouched()
+                    && doubts.size() == 1
+                    && doubts.getFirst().kind() == TestDoubt.Kind.NO_APPLICATION) {
+                unusedDoubt = doubts.getFirst();
+                return List.of();
+            }
+            isExercised = true;
+            String server = RequestedServer.find().orElse("");
+            if (!server.isEmpty()
+                    && Kind.server(requested).isEmpty()
+                    && !nodes().accepts(TestDoubt.Kind.OTHER_SERVER))
+                doubts.add(
+                        TestDoubt.Kind.OTHER_SERVER.because(
+                                "It ran on Hearsay's nodes, not on %s. Add @Simulated to use that server, or name it in the annotation."
+                                        .formatted(server)));
+            return doubts;
         }
 
         Annotation annotationOf() {

@@ -89,6 +89,7 @@ public final class ManagedPrimary extends NodeSet<RedisNode> {
 
     /// Returns the port of the primary address.
     public int port() {
+        onAddressGiven();
         return group.primaryPort();
     }
 
@@ -105,6 +106,7 @@ public final class ManagedPrimary extends NodeSet<RedisNode> {
     /// Returns the port of the reader address. Its connections go to the replicas in turn, or to
     /// the master if no replica is available.
     public int readerPort() {
+        onAddressGiven();
         return group.readerPort();
     }
 
@@ -185,7 +187,7 @@ public final class ManagedPrimary extends NodeSet<RedisNode> {
 
     @Override
     int[] usedPorts() {
-        return IntStream.concat(IntStream.of(port(), readerPort()), Arrays.stream(group.ports()))
+        return IntStream.concat(IntStream.of(group.primaryPort(), group.readerPort()), Arrays.stream(group.ports()))
                 .toArray();
     }
 
@@ -196,6 +198,6 @@ public final class ManagedPrimary extends NodeSet<RedisNode> {
 
     @Override
     public String toString() {
-        return address();
+        return host() + ":" + group.primaryPort();
     }
 }

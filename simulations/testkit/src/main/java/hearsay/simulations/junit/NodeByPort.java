@@ -23,6 +23,7 @@ abstract class NodeByPort {
     }
 
     public String host() {
+        nodes.onAddressGiven();
         return HOST;
     }
 
@@ -86,10 +87,10 @@ abstract class NodeByPort {
     }
 
     /// Restarts the process if it is down, with its old configuration and, since nothing was saved,
-    /// no keys. A running process is left alone, with the caveat `no-effect`.
+    /// no keys. A running process is left alone, and the test fails with the doubt `no-effect`.
     public void restart() {
         if (isUp())
-            nodes.warnOfNoEffect(
+            nodes.reportNoEffect(
                     "restart did nothing, because %s is running. Kill it first.".formatted(this));
         nodes.group().restart(port);
     }

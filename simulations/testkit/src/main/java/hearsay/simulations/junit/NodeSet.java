@@ -108,8 +108,8 @@ public abstract class NodeSet<N extends RedisNode> extends Nodes {
                 });
     }
 
-    /// Starts a node from its disk after [#kill(RedisNode)]. A running node is left alone, with the
-    /// caveat `no-effect`.
+    /// Starts a node from its disk after [#kill(RedisNode)]. A running node is left alone, and the
+    /// test fails with the doubt `no-effect`.
     public void restart(RedisNode node) {
         node.restart();
     }
@@ -200,7 +200,7 @@ public abstract class NodeSet<N extends RedisNode> extends Nodes {
         N master = masterOf(slot);
         translateTimeout(() -> group().awaitReplicated(master.port(), checkTimeout(timeout)));
         if (group().replicasOf(master.port()).length == 0)
-            warnOfNoEffect(
+            reportNoEffect(
                     "awaitReplicated did nothing, because %s has no running replica."
                             .formatted(master));
     }

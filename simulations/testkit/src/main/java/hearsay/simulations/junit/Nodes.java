@@ -5,6 +5,7 @@ import hearsay.simulations.hosting.CountedFaults;
 import hearsay.simulations.hosting.FaultWatch;
 import hearsay.simulations.hosting.Launching;
 import hearsay.simulations.hosting.NodeGroup;
+import hearsay.simulations.hosting.TestDoubt;
 import hearsay.simulations.hosting.TimedOut;
 import hearsay.simulations.reply.ReplyTree;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -34,12 +34,21 @@ public abstract class Nodes implements AutoCloseable {
     private final ApplicationLogin login;
 
     private final ExpectedFaults expectedFaults = new ExpectedFaults();
-    private final List<String> acceptedDoubts = new CopyOnWriteArrayList<>();
-    private final Set<FaultWatch.Doubt> warnings = new CopyOnWriteArraySet<>();
+    private final Set<TestDoubt.Kind> acceptedDoubts = new CopyOnWriteArraySet<>();
+
+    /// The doubts about the current test's use of the kit.
+    private final Set<TestDoubt> usageDoubts = new CopyOnWriteArraySet<>();
+
+    /// Whether the current test has asked for the address that a client needs.
+    private volatile boolean isAddressGiven;
+
+    /// Whether a client that outlives single tests may have the address.
+    private volatile boolean isAddressShared;
+
+    /// Whether the current test has sent or recorded commands.
+    private volatile boolean hasUsedCommands;
 
     private @Nullable Tls tls;
-
-    /// Whether an extension reports the caveats. Nodes that a program starts itself have none.
 
     Nodes(ApplicationLogin login) {
         this.login = login;
@@ -134,10 +143,36 @@ public abstract class Nodes implements AutoCloseable {
         expectedFaults.optionally(action);
     }
 
-    /// Lets the current test pass despite the doubts of one name, such as `unseen-attempt`. A
-    /// doubt's message ends with its name. Other doubts, and other tests, are not affected.
+    /// States that the current test intends what a doubt or warning describes, such as
+    /// `other-shard`. Their messages end with the name. Other names, and other tests, are not
+    /// affected.
+    ///
+    /// @throws IllegalArgumentException if the name is unknown
     public void acceptDoubt(String name) {
-        acceptedDoubts.add(name);
+        acceptedDoubts.add(TestDoubt.Kind.parse(name));
+    }
+
+    /// Records that the test may pass the address of these nodes to a client, which then has to use
+    /// it.
+    void onAddressGiven() {
+        isAddressGiven = true;
+    }
+
+    /// Begins to serve another test class or method.
+    void onLeased(boolean hasApplicationAddress) {
+        isAddressShared = hasApplicationAddress;
+    }
+
+    /// Begins a test. A client that has got the address before it, as in `@BeforeAll`, keeps it.
+    void beginTest() {
+        if (isAddressGiven) isAddressShared = true;
+        isAddressGiven = false;
+        hasUsedCommands = false;
+    }
+
+    /// Returns whether the current test has done nothing with these nodes through the kit.
+    boolean isUntouched() {
+        return !isAddressGiven && !hasUsedCommands && expectedFaults.isEmpty();
     }
 
     ExpectedFaults expectedFaults() {
@@ -151,61 +186,35 @@ public abstract class Nodes implements AutoCloseable {
                 .setWatch(((FaultWatch.Source) group()).watchNodes(action, scope, ports));
     }
 
-    /// Returns why the test that has just passed may have shown nothing. Call it before
-    /// [#takeUnappliedFaults].
-    List<String> doubts() {
-        return doubtsWith(List.of());
+    /// Returns the doubts and warnings about the test that has just passed, except those that it
+    /// accepts. Call it before [#takeUnappliedFaults].
+    List<TestDoubt> doubts() {
+        var source = (FaultWatch.Source) group();
+        boolean needsApplication = source.needsApplication(isAddressGiven || isAddressShared);
+        var doubts = new ArrayList<>(source.doubts(needsApplication));
+        if (needsApplication) doubts.addAll(expectedFaults.doubts());
+        doubts.addAll(usageDoubts);
+        return doubts.stream().filter(doubt -> !accepts(doubt.kind())).toList();
     }
 
-    List<String> doubtsWith(List<FaultWatch.Doubt> further) {
-        var doubts = new ArrayList<>(((FaultWatch.Source) group()).doubts());
-        doubts.addAll(expectedFaults.doubts());
-        doubts.addAll(further);
-        return describeUnaccepted(doubts);
-    }
-
-    /// Like [#doubts], for those that fail a test only at [StrictLevel#ALL].
-    List<String> caveats() {
-        var caveats = new ArrayList<>(((FaultWatch.Source) group()).caveats());
-        caveats.addAll(expectedFaults.caveats());
-        return describeUnaccepted(caveats);
-    }
-
-    /// Adds a caveat about the test's use of the kit. It is also printed at once, because it may
+    /// Adds a doubt about the test's use of the kit. It is also printed at once, because it may
     /// explain a failure.
-    void warn(String name, String text) {
-        if (!accepts(name) && warnings.add(new FaultWatch.Doubt(name, text, true)))
-            System.err.println("Hearsay warning: " + text);
+    void addDoubt(TestDoubt doubt) {
+        if (!accepts(doubt.kind()) && usageDoubts.add(doubt))
+            System.err.println("Hearsay warning: " + doubt.text());
     }
 
-    /// Warns of an operation that did nothing. It is no failure, because a test may clean up with
-    /// it.
-    void warnOfNoEffect(String text) {
-        if (!expectedFaults.isInsideOptionally()) warn("no-effect", text);
+    /// Reports an operation that did nothing, unless it is optional.
+    void reportNoEffect(String text) {
+        if (!expectedFaults.isInsideOptionally()) addDoubt(TestDoubt.Kind.NO_EFFECT.because(text));
     }
 
     String describeDefaults() {
         return ((FaultWatch.Source) group()).describeDefaults();
     }
 
-    /// Returns the caveats from [#warn].
-    List<String> warnings() {
-        return describeUnaccepted(List.copyOf(warnings));
-    }
-
-    boolean accepts(String name) {
-        return acceptedDoubts.contains(name);
-    }
-
-    private List<String> describeUnaccepted(List<FaultWatch.Doubt> doubts) {
-        return doubts.stream()
-                .filter(doubt -> !accepts(doubt.name()))
-                .map(doubt -> describeDoubt(doubt.name(), doubt.text()))
-                .toList();
-    }
-
-    static String describeDoubt(String name, String text) {
-        return "%s If that is intended, call acceptDoubt(\"%s\").".formatted(text, name);
+    boolean accepts(TestDoubt.Kind kind) {
+        return acceptedDoubts.contains(kind);
     }
 
     void killAll(int... ports) {
@@ -237,6 +246,7 @@ public abstract class Nodes implements AutoCloseable {
 
     /// Like [#recordCommands()], with room for up to 1,000,000 commands.
     public CommandLog recordCommands(int capacity) {
+        hasUsedCommands = true;
         group().startCommandLog(capacity);
         return new CommandLog(group(), Map.of());
     }
@@ -245,7 +255,8 @@ public abstract class Nodes implements AutoCloseable {
     /// there are none. Each is reported only once.
     @Nullable AssertionError takeUnappliedFaults() {
         acceptedDoubts.clear();
-        warnings.clear();
+        usageDoubts.clear();
+        isAddressGiven = false;
         return expectedFaults.takeFailure();
     }
 
@@ -283,24 +294,29 @@ public abstract class Nodes implements AutoCloseable {
 
     /// Stops all nodes and releases their threads, ports and files.
     ///
-    /// Outside a test, only a [ClientFault] must have had an effect. Any other fault without one
-    /// gives a warning on the standard error, unless the system property `hearsay.strict` or the
-    /// environment variable `HEARSAY_STRICT` is `true`.
+    /// In a test that has injected a fault, it also checks that the test has reached its
+    /// application. Outside a test, only a [ClientFault] must have had an effect. Any other fault
+    /// without one gives a warning on the standard error, unless the system property
+    /// `hearsay.strict` or the environment variable `HEARSAY_STRICT` is `true`.
     ///
-    /// @throws AssertionError if a fault had no effect; the nodes are stopped anyway
+    /// @throws AssertionError if a fault has tested nothing; the nodes are stopped anyway
     @Override
     public void close() {
-        var unapplied = expectedFaults.takeFailureOrWarn();
-        List<String> unaccepted = warnings();
-        warnings.clear();
+        boolean hasFaults = !expectedFaults.isEmpty() || !usageDoubts.isEmpty();
+        List<TestDoubt> doubts = hasFaults && Strictness.isJudgedAsTest() ? doubts() : List.of();
+        var failure = expectedFaults.takeFailureOrWarn();
+        usageDoubts.clear();
         group().close();
         if (hasTls()) tls().deleteFiles();
-        if (unapplied != null) throw unapplied;
-        if (!unaccepted.isEmpty() && StrictLevel.isAllRequested())
-            throw new AssertionError(String.join("\n", unaccepted));
+        if (failure == null)
+            failure =
+                    DoubtfulPass.report(
+                            "The test", doubts, Strictness.isStrict(), System.err::println);
+        if (failure != null) throw failure;
     }
 
     Reply call(int port, String... args) {
+        hasUsedCommands = true;
         return ReplyTree.reply(group().call(port, args));
     }
 

@@ -1,6 +1,7 @@
 package hearsay.simulations.junit;
 
 import hearsay.simulations.hosting.ProtocolRecording;
+import hearsay.simulations.hosting.TestDoubt;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
@@ -73,9 +74,8 @@ public final class ProtocolSelection {
 
     private int replace(int oldPort, int newPort) {
         if (oldPort != ANY && oldPort != newPort)
-            recorder.nodes.warn(
-                    "replaced-node",
-                    "%s replaces %s in the %s; to select both, use where()."
+            throw new IllegalStateException(
+                    "%s would replace %s in the %s; to select both, use where()"
                             .formatted(newPort, oldPort, this));
         return newPort;
     }
@@ -186,7 +186,7 @@ public final class ProtocolSelection {
                         .formatted(this, hasOccurred ? "has" : "may have");
         if (hasOccurred && isLate) throw new AssertionError(problem);
         if (hasOccurred || (isMessage && isLate))
-            recorder.nodes.warn("late-recording", problem + ".");
+            recorder.nodes.addDoubt(TestDoubt.Kind.LATE_RECORDING.because(problem + "."));
     }
 
     @Override

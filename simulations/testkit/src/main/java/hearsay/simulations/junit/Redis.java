@@ -70,11 +70,13 @@ public final class Redis extends Nodes {
     }
 
     public int port() {
+        onAddressGiven();
         return node.port();
     }
 
     /// Returns `127.0.0.1:port`.
     public String address() {
+        onAddressGiven();
         return node.address();
     }
 
@@ -117,7 +119,7 @@ public final class Redis extends Nodes {
 
     /// Like [#awaitBlocked(int)], with another timeout than 30 seconds.
     public void awaitBlocked(int clients, Duration timeout) {
-        translateTimeout(() -> group.awaitBlocked(port(), clients, checkTimeout(timeout)));
+        translateTimeout(() -> group.awaitBlocked(node.port(), clients, checkTimeout(timeout)));
     }
 
     @Override
@@ -127,6 +129,6 @@ public final class Redis extends Nodes {
 
     @Override
     public String toString() {
-        return address();
+        return node.address();
     }
 }

@@ -1,12 +1,16 @@
 package hearsay.simulations.junit;
 
 import hearsay.simulations.hosting.Simulator;
+import hearsay.simulations.hosting.TestDoubt;
 import java.lang.annotation.Annotation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
@@ -19,7 +23,6 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 final class SeedCampaign {
 
     private static final String SEED_PROPERTY = "hearsay.seed";
-    private static final String UNFINISHED_THREAD = "unfinished-thread";
 
     /// @param thrown a copy of the test's exception, or null
     /// @param isSkipped whether the exception is a failed assumption
@@ -43,14 +46,14 @@ final class SeedCampaign {
     private final TestLifecycle test;
     private final Simulator.Plan plan;
 
-    private volatile List<String> doubts = List.of();
-    private volatile boolean hasUndoubtedSeed;
-    private volatile List<String> caveats = List.of();
+    /// The doubts about the application, from the seed that has come closest to testing it.
+    private volatile @Nullable List<TestDoubt> bestDoubts;
+
+    /// The first doubt of each kind about the code of the test, which counts in any seed.
+    private final Map<TestDoubt.Kind, TestDoubt> codeDoubts = new ConcurrentSkipListMap<>();
+
     private volatile String defaults = "";
-    private volatile boolean hasConclusiveSeed;
-    private volatile List<String> warnings = List.of();
     private volatile boolean acceptsUnfinishedThreads;
-    private String unfinishedThreads = "";
 
     /// @param fixture the annotation that requests the nodes
     SeedCampaign(Simulated settings, Annotation fixture, TestLifecycle test) {
@@ -69,31 +72,26 @@ final class SeedCampaign {
                         settings.capacity());
     }
 
-    /// Returns the doubts of a seed, if every seed has had some.
-    List<String> doubts() {
-        return hasUndoubtedSeed ? List.of() : doubts;
-    }
-
-    /// Returns the caveats of a seed, unless one has had neither doubts nor caveats. Those about
-    /// the code of the test count in any seed.
-    List<String> caveats() {
-        var all = new ArrayList<>(warnings);
-        if (!unfinishedThreads.isEmpty())
-            all.add(Nodes.describeDoubt(UNFINISHED_THREAD, unfinishedThreads));
-        if (!hasConclusiveSeed) all.addAll(caveats);
+    /// Returns the doubts about the test. One seed that has reached the application is enough.
+    List<TestDoubt> doubts() {
+        var all = new ArrayList<>(codeDoubts.values());
+        all.addAll(Objects.requireNonNullElse(bestDoubts, List.of()));
         return all;
     }
 
     private void recordDoubts(Nodes nodes) {
-        if (warnings.isEmpty()) warnings = nodes.warnings();
-        acceptsUnfinishedThreads = nodes.accepts(UNFINISHED_THREAD);
-        List<String> seedDoubts = nodes.doubts();
-        doubts = seedDoubts;
-        if (!seedDoubts.isEmpty()) return;
-        hasUndoubtedSeed = true;
-        List<String> seedCaveats = nodes.caveats();
-        caveats = seedCaveats;
-        if (seedCaveats.isEmpty()) hasConclusiveSeed = true;
+        acceptsUnfinishedThreads = nodes.accepts(TestDoubt.Kind.UNFINISHED_THREAD);
+        var doubts = new ArrayList<TestDoubt>();
+        for (TestDoubt doubt : nodes.doubts()) {
+            if (doubt.kind() == TestDoubt.Kind.LATE_RECORDING) codeDoubts.putIfAbsent(doubt.kind(), doubt);
+            else doubts.add(doubt);
+        }
+        List<TestDoubt> best = bestDoubts;
+        if (best == null || severity(doubts) < severity(best)) bestDoubts = doubts;
+    }
+
+    private static int severity(List<TestDoubt> doubts) {
+        return doubts.stream().mapToInt(doubt -> doubt.isWarning() ? 1 : 2).max().orElse(0);
     }
 
     private static void requirePositive(String attribute, int value) {
@@ -125,12 +123,12 @@ final class SeedCampaign {
             if (passedCount++ == 0) idleFaults.putAll(run.outcome().idleFaults());
             idleFaults.keySet().retainAll(run.outcome().idleFaults().keySet());
             lastHash = "seed %s has hash %016x".formatted(firstSeed + i, run.outcome().hash());
-            if (unfinishedThreads.isEmpty()
-                    && !acceptsUnfinishedThreads
-                    && !run.outcome().unfinishedThreads().isEmpty())
-                unfinishedThreads =
-                        "With seed %s, the threads %s outlived the test and never finished, so their remaining assertions did not run. Join or stop them."
-                                .formatted(firstSeed + i, run.outcome().unfinishedThreads());
+            if (!acceptsUnfinishedThreads && !run.outcome().unfinishedThreads().isEmpty())
+                codeDoubts.putIfAbsent(
+                        TestDoubt.Kind.UNFINISHED_THREAD,
+                        TestDoubt.Kind.UNFINISHED_THREAD.because(
+                                "With seed %s, the threads %s outlived the test and never finished, so their remaining assertions did not run. Join or stop them."
+                                        .formatted(firstSeed + i, run.outcome().unfinishedThreads())));
             faultCount += run.outcome().faultCount();
             elapsed = elapsed.plus(run.outcome().elapsed());
         }
@@ -175,7 +173,7 @@ final class SeedCampaign {
                                     return copies -> {
                                         HostingLoader.useOnThisThread(hosting);
                                         Throwable failure = test.run(copies, nodes);
-                                        recordDoubts(nodes);
+                                        if (failure == null) recordDoubts(nodes);
                                         if (failure == null) failure = nodes.takeUnappliedFaults();
                                         isSkipped.set(
                                                 failure != null

@@ -110,6 +110,7 @@ public final class Sentinels extends NodeSet<RedisNode> {
 
     /// Returns `127.0.0.1:port` of each Sentinel, for use as clients' seed addresses.
     public List<String> addresses() {
+        onAddressGiven();
         return sentinels().stream().map(RedisNode::address).toList();
     }
 

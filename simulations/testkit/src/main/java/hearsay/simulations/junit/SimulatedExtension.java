@@ -172,7 +172,7 @@ public final class SimulatedExtension
                                         "use @Simulated instead of registering its extension"));
         var campaign = new SeedCampaign(settings, fixtureOf(context), test);
         campaign.run();
-        var failure = DoubtfulPass.report(context, campaign.doubts(), campaign.caveats());
+        var failure = HearsayExtension.judge(context, campaign.doubts());
         if (failure != null) throw failure;
     }
 

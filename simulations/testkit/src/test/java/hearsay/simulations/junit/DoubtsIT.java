@@ -38,12 +38,13 @@ final class DoubtsIT {
     void acceptance_covers_one_name_in_one_test() {
         try (var redis = Redis.start()) {
             redis.acceptDoubt("zero-count");
-            assertThat(redis.doubts()).singleElement().asString().contains("no-application");
+            assertThat(namesOfDoubts(redis)).containsExactly("no-application");
             redis.acceptDoubt("no-application");
             assertThat(redis.doubts()).isEmpty();
 
             assertThat(redis.takeUnappliedFaults()).isNull();
             assertThat(redis.doubts()).hasSize(1);
+            assertThatThrownBy(() -> redis.acceptDoubt("no-app")).hasMessageContaining("other-shard");
         }
     }
 
@@ -54,28 +55,25 @@ final class DoubtsIT {
             redis.pause();
             redis.resume();
             jedis.get("a");
-            assertThat(redis.caveats()).singleElement().asString().contains("missed-fault");
-            assertThat(redis.takeUnappliedFaults()).isNull();
+            assertThat(takeDoubts(redis)).containsExactly("missed-fault");
 
             redis.pause();
             jedis.getConnection().setSoTimeout(50);
             assertThatThrownBy(() -> jedis.get("a")).hasMessageContaining("timed out");
-            assertThat(redis.caveats()).isEmpty();
             assertThat(redis.doubts()).isEmpty();
             assertThat(redis.group().isPaused(redis.port())).isTrue();
         }
     }
 
     @Test
-    void an_assumed_attempt_is_a_caveat_that_can_be_accepted() {
+    void an_assumed_attempt_is_a_warning_that_can_be_accepted() {
         try (var redis = Redis.start();
                 var jedis = new Jedis(HostAndPort.from(redis.address()))) {
             jedis.get("a");
             redis.kill();
-            assertThat(redis.doubts()).isEmpty();
-            assertThat(redis.caveats()).hasSize(1);
+            assertThat(namesOfDoubts(redis)).containsExactly("unseen-attempt");
             redis.acceptDoubt("unseen-attempt");
-            assertThat(redis.caveats()).isEmpty();
+            assertThat(redis.doubts()).isEmpty();
         }
     }
 
@@ -86,13 +84,11 @@ final class DoubtsIT {
             CommandLog log = redis.recordCommands();
             jedis.eval("return redis.call('INCR', KEYS[1])", 1, "a");
             assertThat(log.executions("INCR", "a")).isZero();
-            assertThat(redis.doubts()).singleElement().asString().contains("script-count");
-            assertThat(redis.caveats()).isEmpty();
+            assertThat(namesOfDoubts(redis)).containsExactly("zero-count");
 
             jedis.incr("a");
             assertThat(log.executions("INCR", "a")).isOne();
-            assertThat(redis.doubts()).isEmpty();
-            assertThat(redis.caveats()).singleElement().asString().contains("script-count");
+            assertThat(namesOfDoubts(redis)).containsExactly("script-count");
         }
     }
 
@@ -114,18 +110,18 @@ final class DoubtsIT {
     }
 
     @Test
-    void an_operation_that_does_nothing_gets_a_warning() {
+    void an_operation_that_does_nothing_is_a_doubt() {
         try (var cluster = Cluster.start(new ClusterOptions(1, 0, 60_000, List.of()))) {
             cluster.optionally(cluster.master(0)::restart);
-            assertThat(cluster.warnings()).isEmpty();
+            assertThat(namesOfDoubts(cluster)).doesNotContain("no-effect");
             cluster.restart(cluster.master(0));
             cluster.awaitReplicated(0);
-            assertThat(cluster.warnings()).hasSize(2).allMatch(text -> text.contains("no-effect"));
+            assertThat(takeDoubts(cluster)).containsExactly("no-application", "no-effect", "no-effect");
         }
     }
 
     @Test
-    void a_client_that_ignores_the_sentinels_gets_a_caveat() {
+    void a_client_that_ignores_the_sentinels_misses_the_failover() {
         try (var sentinels =
                 Sentinels.start(new SentinelOptions(1, 1, "main", 60_000, List.of()))) {
             // These method references compile only while their methods have no overloads.
@@ -135,13 +131,56 @@ final class DoubtsIT {
             sentinels.failover();
             var successor = assertDoesNotThrow(sentinels::awaitFailover);
             read(old);
-            assertThat(sentinels.caveats())
+            assertThat(sentinels.doubts())
                     .singleElement()
                     .asString()
                     .contains("only the old master");
             read(successor);
-            assertThat(sentinels.caveats()).isEmpty();
+            assertThat(sentinels.doubts()).isEmpty();
         }
+    }
+
+    @Test
+    void a_test_that_asserts_through_the_kit_needs_no_application_until_it_asks_for_the_address() {
+        try (var primary = ManagedPrimary.start()) {
+            primary.failover();
+            primary.awaitReplicated();
+            assertThat(namesOfDoubts(primary)).containsExactly("no-application");
+            primary.awaitFailover();
+            assertThat(primary.doubts()).isEmpty();
+            assertThat(primary.uri()).isNotEmpty();
+            assertThat(takeDoubts(primary)).containsExactly("no-application");
+        }
+    }
+
+    @Test
+    void only_a_query_after_the_last_fault_asserts_through_the_kit() {
+        try (var redis = Redis.start()) {
+            redis.call("GET", "a");
+            redis.inject("restart = all");
+            redis.call("SET", "a", "1");
+            assertThat(namesOfDoubts(redis)).containsExactly("no-application");
+            redis.call("GET", "a");
+            assertThat(redis.doubts()).isEmpty();
+        }
+    }
+
+    @Test
+    void nodes_that_a_test_starts_itself_fail_it_when_they_are_closed() {
+        var redis = Redis.start();
+        redis.kill();
+        assertThatThrownBy(redis::close).hasMessageContaining("acceptDoubt(\"no-application\")");
+    }
+
+    static List<String> namesOfDoubts(Nodes nodes) {
+        return nodes.doubts().stream().map(doubt -> doubt.kind().keyword()).toList();
+    }
+
+    /// Returns the names of the doubts, and ends the test of these nodes.
+    static List<String> takeDoubts(Nodes nodes) {
+        List<String> names = namesOfDoubts(nodes);
+        assertThat(nodes.takeUnappliedFaults()).isNull();
+        return names;
     }
 
     private static void read(RedisNode node) {

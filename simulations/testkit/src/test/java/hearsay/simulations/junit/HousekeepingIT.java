@@ -1,5 +1,7 @@
 package hearsay.simulations.junit;
 
+import static hearsay.simulations.junit.DoubtsIT.namesOfDoubts;
+import static hearsay.simulations.junit.DoubtsIT.takeDoubts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,7 +28,7 @@ final class HousekeepingIT {
             send(used, "SET a 1");
             cluster.kill(cluster.master(0));
             send(used, "GET a", "CLUSTER SLOTS");
-            assertThat(cluster.caveats()).singleElement().asString().contains("received none");
+            assertThat(takeDoubts(cluster)).containsExactly("other-shard");
         }
     }
 
@@ -36,11 +38,9 @@ final class HousekeepingIT {
             send(redis.address(), "SET a 1");
             redis.inject("restart = all");
             send(redis.address(), "SELECT 0", "INFO server", "QUIT");
-            assertThat(redis.doubts()).isEmpty();
-            assertThat(redis.caveats()).hasSize(1);
+            assertThat(namesOfDoubts(redis)).containsExactly("possible-use");
             send(redis.address(), "GET a");
             assertThat(redis.doubts()).isEmpty();
-            assertThat(redis.caveats()).isEmpty();
         }
     }
 
@@ -50,8 +50,7 @@ final class HousekeepingIT {
             send(redis.address(), "SET a 1");
             redis.inject("restart = all");
             send(redis.address(), "PING");
-            assertThat(redis.doubts()).isEmpty();
-            assertThat(redis.caveats()).hasSize(1);
+            assertThat(namesOfDoubts(redis)).containsExactly("possible-use");
         }
     }
 
@@ -62,18 +61,17 @@ final class HousekeepingIT {
             redis.inject("restart = all");
             send(redis.address(), "INFO server");
             assertThat(redis.doubts()).isEmpty();
-            assertThat(redis.caveats()).isEmpty();
         }
     }
 
     @Test
-    void client_fault_that_a_health_check_uses_up_has_a_caveat() {
+    void client_fault_that_a_health_check_uses_up_has_a_warning() {
         try (var redis = Redis.start()) {
             redis.inject(ClientFault.dropReply().times(1));
             assertThatThrownBy(() -> send(redis.address(), "PING"))
                     .isInstanceOf(JedisConnectionException.class);
             send(redis.address(), "SET a 1");
-            assertThat(redis.caveats()).singleElement().asString().contains("missed-fault");
+            assertThat(namesOfDoubts(redis)).containsExactly("possible-use");
         }
     }
 

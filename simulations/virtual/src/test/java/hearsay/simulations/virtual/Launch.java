@@ -1,16 +1,18 @@
 package hearsay.simulations.virtual;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import java.util.Arrays;
 import java.util.Map;
+import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
-/// Runs one test method with a JUnit launcher of its own.
+/// Runs a test with a JUnit launcher of its own.
 final class Launch {
 
     private Launch() {}
@@ -31,6 +33,10 @@ final class Launch {
         assertThat(summary.getTestsSucceededCount()).isOne();
     }
 
+    static TestExecutionSummary runAll(Class<?> type) {
+        return execute(selectClass(type), Map.of());
+    }
+
     private static TestExecutionSummary run(
             Class<?> type, String name, Map<String, String> configuration) {
         var method =
@@ -38,11 +44,16 @@ final class Launch {
                         .filter(candidate -> candidate.getName().equals(name))
                         .findFirst()
                         .orElseThrow();
+        return execute(selectMethod(type, method), configuration);
+    }
+
+    private static TestExecutionSummary execute(
+            DiscoverySelector selector, Map<String, String> configuration) {
         var listener = new SummaryGeneratingListener();
         LauncherFactory.create()
                 .execute(
                         LauncherDiscoveryRequestBuilder.request()
-                                .selectors(selectMethod(type, method))
+                                .selectors(selector)
                                 .enableImplicitConfigurationParameters(false)
                                 .configurationParameters(configuration)
                                 .build(),

@@ -2,8 +2,8 @@ package hearsay.simulations.serve;
 
 import hearsay.tiers.ExternalTools;
 
-/// Strict mode on real servers, behind the proxy.
-final class StrictModeOnValkeyIT extends StrictModeContract {
+/// The verdicts on real servers, behind the proxy.
+final class TestVerdictOnValkeyIT extends TestVerdictContract {
     @Override
     String server() {
         return String.valueOf(ExternalTools.requireServer("valkey-9.1"));

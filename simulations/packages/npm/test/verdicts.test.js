@@ -1,4 +1,4 @@
-// Strict mode passes what it passed in 6e5424234, and the level `all` fails on every warning.
+// A test that has tested nothing fails, and a warning fails it only in strict mode.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { start } from "hearsay";
@@ -43,28 +43,34 @@ const TESTS = String.raw`
     const group = await hearsay.single();
     group.acceptDoubt("missed-fault");
     await idle(group);
+  });
+  async function failOver(group) {
+    await group.inject("failover");
+    await group.waitFor("failover");
+  }
+  helped("only the kit", async (hearsay) => failOver(await hearsay.managed()));
+  helped("unused address", async (hearsay) => {
+    const group = await hearsay.managed();
+    if ({ ...group }.port) await failOver(group);
   });`;
 
-const WARNED = ["idle connection", "other shards", "restart before first use", "count beside script"];
+const DOUBTED = ["idle connection", "other shards", "restart before first use", "unused address"];
 
 for (const [runner, prelude] of Object.entries(PRELUDES)) {
-  test(`${runner}: later warnings fail only the level all`, async () => {
+  test(`${runner}: a doubt fails its test, and a warning does not`, async () => {
     const source = prelude + (runner === "Jest" ? `const net = require("node:net");` : `import net from "node:net";`) + TESTS;
 
-    const strict = await runTests(runner, source, server, { HEARSAY_STRICT: "true" });
-    const all = await runTests(runner, source, server, { HEARSAY_STRICT: "all" });
+    const { failed, passed, output } = await runTests(runner, source, server);
 
-    assert.deepEqual(strict.passed, [...WARNED, "accepted"], strict.output);
-    assert.deepEqual([all.failed, all.passed], [WARNED, ["accepted"]], all.output);
-    for (const { output } of [strict, all]) assert.match(output, /missed-fault.*other-shard.*missed-fault.*script-count/s);
+    assert.deepEqual([failed, passed], [DOUBTED, ["count beside script", "accepted", "only the kit"]], output);
+    for (const name of ["missed-fault", "other-shard", "no-application", "script-count"]) assert.ok(output.includes(name), name);
   });
 }
 
-test("a misspelt level is strict, and says so", async () => {
+test("an unknown value of strict mode is not silent", async () => {
   const source = `${PRELUDES["node:test"]} helped("unused", (hearsay) => hearsay.single());`;
 
-  const { failed, output } = await runTests("node:test", source, server, { HEARSAY_STRICT: "al" });
+  const { output } = await runTests("node:test", source, server, { HEARSAY_STRICT: "all" });
 
-  assert.deepEqual(failed, ["unused"]);
-  assert.match(output, /'al' is unknown/);
+  assert.match(output, /must be true or false, but was 'all'/);
 });

@@ -24,13 +24,13 @@ import redis.clients.jedis.Protocol;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisException;
 
-/// Strict mode's verdict on 30 ordinary tests of failure handling, and on ten whose fault misses
+/// The verdict on 30 ordinary tests of failure handling, and on ten whose fault misses
 /// the application. Each heading names the public project whose tests gave the ideas; no code is
 /// theirs.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
 @SuppressWarnings("NullAway.Init") // Each test calls start.
-abstract class StrictModeContract {
+abstract class TestVerdictContract {
     private static final int TIMEOUT_MILLIS = 300;
 
     private final ApiClient api = new ApiClient();
@@ -70,7 +70,7 @@ abstract class StrictModeContract {
         assertFails(() -> app.ping());
         group.end(fault);
         // The test is right, but looks like one whose application has the wrong address.
-        assertThat(complaints()).singleElement().asString().contains("unseen-attempt");
+        assertDoubt("no-application");
     }
 
     @Test
@@ -386,7 +386,7 @@ abstract class StrictModeContract {
         app.set("b", "1");
         group.inject("fault: pause, target: 'master of key a'");
         assertThat(app.get("b")).isEqualTo("1");
-        assertOnlyCaveat("other-shard");
+        assertDoubt("other-shard");
     }
 
     @Test
@@ -395,7 +395,7 @@ abstract class StrictModeContract {
         app.set("b", "1");
         group.inject("fault: crash, target: 'master of key a'");
         assertThat(app.get("b")).isEqualTo("1");
-        assertOnlyCaveat("other-shard");
+        assertDoubt("other-shard");
     }
 
     @Test
@@ -404,7 +404,7 @@ abstract class StrictModeContract {
         app.set("b", "1");
         group.inject("fault: failover, target: 'master of key a'");
         assertThat(app.get("b")).isEqualTo("1");
-        assertOnlyCaveat("other-shard");
+        assertDoubt("other-shard");
     }
 
     @Test
@@ -413,7 +413,7 @@ abstract class StrictModeContract {
         group.end(group.inject("fault: pause"));
         app.set("b", "1");
         assertThat(app.get("b")).isEqualTo("1");
-        assertOnlyCaveat("missed-fault");
+        assertDoubt("missed-fault");
     }
 
     @Test
@@ -422,7 +422,7 @@ abstract class StrictModeContract {
         group.inject("fault: restart");
         app.set("b", "1");
         assertThat(app.get("b")).isEqualTo("1");
-        assertOnlyCaveat("missed-fault");
+        assertDoubt("missed-fault");
     }
 
     @Test
@@ -431,7 +431,7 @@ abstract class StrictModeContract {
         app.set("b", "1");
         group.end(group.inject("fault: pause"));
         assertThat(app.get("b")).isEqualTo("1");
-        assertOnlyCaveat("missed-fault");
+        assertDoubt("missed-fault");
     }
 
     @Test
@@ -458,31 +458,31 @@ abstract class StrictModeContract {
         start("type: single");
         app.set("b", "1");
         group.inject("fault: restart");
-        assertThat(complaints()).singleElement().asString().contains("unseen-attempt");
+        assertDoubt("missed-fault");
     }
 
     @Test
-    void crash_before_the_first_connection_has_a_caveat() {
+    void crash_before_the_first_connection_has_a_warning() {
         start("type: single");
         group.end(group.inject("fault: crash"));
         app.set("b", "1");
-        assertOnlyCaveat("unseen-attempt");
+        assertOnlyWarning("unseen-attempt");
     }
 
     @Test
-    void crash_after_the_last_command_has_a_caveat() {
+    void crash_after_the_last_command_has_a_warning() {
         start("type: single");
         app.set("b", "1");
         group.inject("fault: crash");
-        assertOnlyCaveat("unseen-attempt");
+        assertOnlyWarning("unseen-attempt");
     }
 
     @Test
-    void crash_of_an_unused_replica_has_a_caveat() {
+    void crash_of_an_unused_replica_has_a_warning() {
         start("type: managed, downAfter: 1m");
         group.inject("fault: crash, target: 'any replica'");
         app.set("b", "1");
-        assertOnlyCaveat("unused-replica");
+        assertOnlyWarning("idle-target");
     }
 
     @Test
@@ -491,11 +491,15 @@ abstract class StrictModeContract {
         app.set("a", "1");
         group.inject("fault: pause, target: 'master of key a'");
         app.set("b", "1");
-        assertOnlyCaveat("other-shard");
+        assertOnlyWarning("idle-target");
     }
 
-    private void assertOnlyCaveat(String name) {
-        assertThat(group.get("/doubts").query("/caveats/0/name")).isEqualTo(name);
+    private void assertDoubt(String name) {
+        assertThat(complaints()).singleElement().asString().contains("name=" + name);
+    }
+
+    private void assertOnlyWarning(String name) {
+        assertThat(group.get("/doubts").query("/warnings/0/name")).isEqualTo(name);
         assertThat(complaints()).isEmpty();
     }
 
@@ -543,7 +547,7 @@ abstract class StrictModeContract {
         }
     }
 
-    /// Ends the test, and returns everything for which strict mode would fail it.
+    /// Ends the test, and returns everything for which it would fail.
     private List<Object> complaints() {
         var complaints = new ArrayList<>(group.get("/doubts").getJSONArray("doubts").toList());
         complaints.addAll(group.remove().toList());

@@ -1,7 +1,7 @@
 package hearsay.simulations.serve;
 
-/// Strict mode on Hearsay's nodes.
-final class StrictModeIT extends StrictModeContract {
+/// The verdicts on Hearsay's nodes.
+final class TestVerdictIT extends TestVerdictContract {
     @Override
     String server() {
         return "model";

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 
-/// Tests that pass in strict mode, with a warning. Only `StrictLevelsIT` runs them.
-public class Warned {
+/// Tests whose assertions hold, with a doubt or a warning. Only `TestVerdictsIT` runs them.
+public class Doubted {
 
     @Test
     @HearsayRedis
@@ -81,6 +81,37 @@ public class Warned {
         redis.acceptDoubt("script-count");
         redis.acceptDoubt("unfinished-thread");
         simulated(redis);
+    }
+
+    @Test
+    @HearsayRedis
+    @Simulated(seeds = 2)
+    void simulated_idle_application(Redis redis) {
+        increment(redis);
+        redis.inject("clock-jump = all, by = 1s");
+    }
+
+    @Test
+    @HearsayCluster
+    @Simulated(seeds = 1)
+    void simulated_protocol(Cluster cluster) {
+        var replica = cluster.replica(0);
+        cluster.killMaster(0);
+        assertEquals(replica, cluster.awaitFailover(0));
+    }
+
+    /// Its tests share nodes.
+    @HearsayRedis
+    public static class Shared {
+        @Test
+        void leaves_the_nodes_alone() {
+            assertEquals(15495, Cluster.slot("a"));
+        }
+
+        @Test
+        void uses_the_nodes(Redis redis) {
+            increment(redis);
+        }
     }
 
     private static void increment(Redis redis) {
