@@ -53,6 +53,7 @@ class TableRowsTest {
     @Row("@HearsaySentinel")
     @HearsaySentinel
     void sentinels(Sentinels sentinels) throws Exception {
+        sentinels.acceptDoubt("no-application");
         expectDefaults(HearsaySentinel.class, "replicas", "sentinels", "masterName", "downAfterMillis");
         assertThat(sentinels.replicas()).hasSize(2);
         assertThat(sentinels.addresses()).hasSize(3);
@@ -86,6 +87,7 @@ class TableRowsTest {
     @Row("processes")
     @HearsayCluster(masters = 1, nodeTimeoutMillis = 60_000)
     void processes(Cluster cluster) {
+        cluster.acceptDoubt("no-application");
         var replica = cluster.replica(0);
         cluster.pause(replica);
         assertThat(replica.isPaused()).isTrue();
@@ -148,6 +150,7 @@ class TableRowsTest {
     @Row("lookup")
     @HearsayCluster
     void lookup(Cluster cluster) {
+        cluster.acceptDoubt("no-application");
         assertThat(cluster.nodes()).hasSize(6).map(ClusterNode::address).isEqualTo(cluster.addresses());
         assertThat(cluster.address()).isEqualTo(cluster.master(0).address());
         assertThat(cluster.replicas(0)).containsExactly(cluster.replica(0));
@@ -183,6 +186,7 @@ class TableRowsTest {
     @Row("source")
     @HearsayCluster(masters = 2, replicas = 0, nodeTimeoutMillis = 60_000, version = "valkey-9.0")
     void states_of_the_source(Cluster cluster) {
+        cluster.acceptDoubt("no-application");
         var target = cluster.master(LAST_SLOT);
         var cancelled = cluster.migrateAtomically(100, 199, target);
         for (String state : List.of(
@@ -200,6 +204,7 @@ class TableRowsTest {
     @Row("target")
     @HearsayCluster(masters = 2, replicas = 0, nodeTimeoutMillis = 60_000, version = "valkey-9.0")
     void states_of_the_target(Cluster cluster) {
+        cluster.acceptDoubt("no-application");
         var target = cluster.master(LAST_SLOT);
         var migration = cluster.migrateAtomically(0, 99, target);
         for (String state : List.of("waiting-for-ack", "receiving-snapshot", "waiting-for-paused", "failover-requested", "failover-granted"))
@@ -234,6 +239,7 @@ class TableRowsTest {
     @Row("trustStore(), keyStore(), storePassword()")
     @HearsayRedis(tls = true)
     void stores(Redis redis) throws Exception {
+        redis.acceptDoubt("no-application");
         char[] password = redis.tls().storePassword().toCharArray();
         var trusted = KeyStore.getInstance(redis.tls().trustStore().toFile(), password);
         var keys = KeyStore.getInstance(redis.tls().keyStore().toFile(), password);
@@ -245,6 +251,7 @@ class TableRowsTest {
     @Row("authority(), certificate(), key()")
     @HearsayRedis(tls = true)
     void pem_files(Redis redis) throws Exception {
+        redis.acceptDoubt("no-application");
         var parser = CertificateFactory.getInstance("X.509");
         try (var authority = Files.newInputStream(redis.tls().authority());
                 var certificate = Files.newInputStream(redis.tls().certificate())) {

@@ -16,16 +16,21 @@ class TableRowsTest {
     // Row: `seeds`, `firstSeed`
     @Test
     @Simulated
-    void default_seeds() {}
+    void default_seeds(Redis redis) {
+        assertEquals("PONG", redis.call("PING").text());
+    }
 
     @Test
     @Simulated(seeds = 2, firstSeed = 40)
-    void chosen_seeds() {}
+    void chosen_seeds(Redis redis) {
+        assertEquals("PONG", redis.call("PING").text());
+    }
 
     // Row: `randomFaults`
     @Test
     @Simulated(seeds = 2, randomFaults = true)
-    void random_faults() throws InterruptedException {
+    void random_faults(Redis redis) throws InterruptedException {
+        redis.acceptDoubt("no-application");
         Thread.sleep(60_000);
     }
 

@@ -109,7 +109,8 @@ class SimulatedSpringTest {
     }
 
     @Test
-    void mockito_needs_no_settings() {
+    void mockito_needs_no_settings(Redis redis) {
+        redis.acceptDoubt("no-application");
         Prices prices = mock(Prices.class);
         when(prices.of("apple")).thenReturn(3);
         assertEquals(3, prices.of("apple"));

@@ -38,6 +38,7 @@ final class KitProcessLifecycleIT {
     static class First {
         @RepeatedTest(2)
         void has_a_new_process_of_its_own(Cluster cluster) throws Exception {
+            cluster.acceptDoubt("missed-fault");
             var master = cluster.master(0);
             BOTH_RUNNING.await(2, TimeUnit.MINUTES);
             assertIsEmpty(master.port());
@@ -54,6 +55,7 @@ final class KitProcessLifecycleIT {
     static class Managed {
         @RepeatedTest(2)
         void fails_over(ManagedPrimary primary) throws IOException {
+            primary.acceptDoubt("missed-fault");
             assertIsEmpty(primary.port());
             primary.failover();
         }

@@ -27,6 +27,8 @@ final class KitProcessesIT {
     @Test
     @HearsayCluster(jvms = 3, nodeTimeoutMillis = 3000, version = "valkey-9.0")
     void signals_hit_all_nodes_of_a_jvm(Cluster cluster) throws IOException {
+        // The client only shows that commands are counted.
+        cluster.acceptDoubt("missed-fault");
         var master = cluster.master(0);
         var replica = cluster.replica(0);
         var neighbour = cluster.nodes().getLast();

@@ -14,6 +14,7 @@ class KilledPortIT {
     @Test
     void port_is_free_as_soon_as_kill_returns() {
         try (var cluster = Cluster.start(new ClusterOptions(1, 0, 60_000, List.of()))) {
+            cluster.acceptDoubt("no-application");
             var node = cluster.master(0);
             for (int round = 0; round < 50; round++) {
                 node.kill();

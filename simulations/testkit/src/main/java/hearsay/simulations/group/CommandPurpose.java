@@ -31,7 +31,7 @@ enum CommandPurpose {
             Set.of("read", "write", "pubsub", "blocking", "transaction");
     private static final Set<String> MANAGEMENT_CATEGORIES = Set.of("admin", "scripting");
     private static final Pattern STATE_QUERIES =
-            Pattern.compile("info|role|config\\|get|cluster\\|(info|nodes|slots|shards|links|replicas)");
+            Pattern.compile("ping|wait|waitaof|info|role|config\\|get|cluster\\|(info|nodes|slots|shards|links|replicas)");
 
     static CommandPurpose of(LoggedCommand command) {
         return of(command.command());

@@ -201,7 +201,7 @@ public abstract class NodeSet<N extends RedisNode> extends Nodes {
         translateTimeout(() -> group().awaitReplicated(master.port(), checkTimeout(timeout)));
         if (group().replicasOf(master.port()).length == 0)
             reportNoEffect(
-                    "awaitReplicated did nothing, because %s has no running replica."
+                    "awaitReplicated did nothing, because %s has no running replica. Wait until the group is healthy first."
                             .formatted(master));
     }
 

@@ -20,6 +20,7 @@ final class ClusterIT {
 
     @Test
     void cluster_starts_with_all_replicas_in_sync() {
+        cluster.acceptDoubt("no-application");
         assertThat(cluster.nodes()).hasSize(6).allMatch(ClusterNode::isUp);
         assertThat(cluster.addresses()).hasSize(6).contains(cluster.address());
         for (var node : cluster.nodes()) {
@@ -35,6 +36,7 @@ final class ClusterIT {
 
     @Test
     void killed_master_is_replaced_and_rejoins_as_replica() {
+        cluster.acceptDoubt("no-application");
         var oldMaster = cluster.killMaster(SLOT);
         assertThat(oldMaster.isUp()).isFalse();
         assertThat(cluster.addresses()).doesNotContain(oldMaster.address());

@@ -41,6 +41,7 @@ final class ExtensionIT {
         @Test
         @Order(1)
         void first_test_sees_keys_from_before_all(Cluster cluster) {
+            cluster.acceptDoubt("no-application");
             assertThat(cluster).isSameAs(instanceField).isSameAs(staticField);
             assertThat(cluster.master(0).call("GET", "{06S}a").text()).isEqualTo("from the begin");
             cluster.master(0).call("SET", "{06S}b", "of the first test");
@@ -49,6 +50,7 @@ final class ExtensionIT {
         @Test
         @Order(2)
         void next_test_sees_only_keys_from_before_all() {
+            instanceField.acceptDoubt("no-application");
             assertThat(instanceField.master(0).call("GET", "{06S}a").text())
                     .isEqualTo("from the begin");
             assertThat(instanceField.master(0).call("DBSIZE").text()).isEqualTo("1");
@@ -59,6 +61,7 @@ final class ExtensionIT {
         @Test
         @Order(3)
         void recreates_cluster_on_same_ports_after_fault() {
+            instanceField.acceptDoubt("no-application");
             assertThat(instanceField).isSameAs(staticField);
             assertThat(instanceField.addresses()).isEqualTo(addresses);
             assertThat(instanceField.master(0).call("GET", "{06S}a").text())
@@ -82,6 +85,7 @@ final class ExtensionIT {
         var threadsBefore = new LinkedHashSet<>(Thread.getAllStackTraces().keySet());
         var cluster = Cluster.start(new ClusterOptions(3, 1, 1000, List.of()));
         var ports = cluster.nodes().stream().map(ClusterNode::port).toList();
+        cluster.acceptDoubt("no-application");
         cluster.pause(cluster.master(0));
         var clusterThreads = new LinkedHashSet<>(Thread.getAllStackTraces().keySet());
         clusterThreads.removeAll(threadsBefore);

@@ -87,5 +87,6 @@ final class IneffectiveFaultsIT {
 
         cluster.optionally(() -> ineffective.accept(cluster));
         assertThat(cluster.takeUnappliedFaults()).isNull();
+        cluster.acceptDoubt("no-application");
     }
 }

@@ -54,6 +54,7 @@ final class RedisIT {
 
         @Test
         void supports_only_commands_of_selected_version() {
+            redis.acceptDoubt("no-application");
             redis.call("SET", "lock", "mine");
             assertThat(redis.call("DELEX", "lock", "IFEQ", "theirs").text()).isEqualTo("0");
             assertThat(redis.call("SET", "lock", "still mine", "IFEQ", "mine").text())
@@ -102,6 +103,7 @@ final class RedisIT {
         @Test
         @Order(3)
         void restarts_on_same_port() {
+            redis.acceptDoubt("no-application");
             int port = redis.port();
             redis.kill();
             redis.restart();

@@ -44,6 +44,7 @@ final class SentinelsIT {
 
     @Test
     void selects_nodes_with_scenario_targets() {
+        sentinels.acceptDoubt("no-application");
         assertThat(sentinels.nodes("master of slot 0")).containsExactly(sentinels.master());
         assertThat(sentinels.nodes("all replicas"))
                 .containsExactlyInAnyOrderElementsOf(sentinels.replicas());

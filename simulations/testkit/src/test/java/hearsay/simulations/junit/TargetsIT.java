@@ -11,6 +11,7 @@ final class TargetsIT {
 
     @Test
     void crashed_replica_can_be_selected_by_role_for_restart(Cluster cluster) {
+        cluster.acceptDoubt("no-application");
         var replica = cluster.replica(0);
 
         assertThat(cluster.crash("replica of slot 0")).containsExactly(replica);

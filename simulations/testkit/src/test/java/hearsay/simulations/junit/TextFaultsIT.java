@@ -24,6 +24,7 @@ final class TextFaultsIT {
 
     @Test
     void full_disk_fails_a_save_until_the_nodes_are_healed(Cluster cluster) {
+        cluster.acceptDoubt("no-application");
         var fault = cluster.inject("full-disk = master of slot 0");
         assertThat(cluster.master(0).call("SAVE")).isInstanceOf(Reply.Failure.class);
         fault.awaitApplied(1);
@@ -35,6 +36,7 @@ final class TextFaultsIT {
 
     @Test
     void pause_that_resume_has_cut_short_does_not_prolong_the_next(Cluster cluster) {
+        cluster.acceptDoubt("no-application");
         var node = cluster.master(0);
         cluster.inject("pause = " + node.port());
         node.resume();
@@ -60,6 +62,7 @@ final class TextFaultsIT {
 
     @Test
     void power_cut_does_not_outlast_its_test(Cluster cluster) {
+        cluster.acceptDoubt("no-application");
         var node = cluster.master(0);
         cluster.inject("power-cut = " + node.port());
 
@@ -91,6 +94,7 @@ final class TextFaultsIT {
 
     @Test
     void failover_and_reshard_are_complete_on_return(Cluster cluster) {
+        cluster.acceptDoubt("no-application");
         int oldMaster = cluster.master(0).port();
 
         var failover = cluster.inject("failover = master of slot 0");

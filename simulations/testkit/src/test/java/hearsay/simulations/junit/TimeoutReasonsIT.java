@@ -22,7 +22,6 @@ final class TimeoutReasonsIT {
     @Test
     @HearsayManagedPrimary(downAfterMillis = 60_000)
     void managed_primary(NodeSet<?> group) {
-        group.acceptDoubt("unseen-attempt");
         group.pause(group.replicaOf(0));
         group.masterOf(0).call("SET", "a", "1");
         assertThatThrownBy(() -> group.awaitReplicationOf(0, Duration.ZERO))
@@ -32,7 +31,6 @@ final class TimeoutReasonsIT {
     }
 
     private static void assertReasons(NodeSet<?> group, String voters, String kind) {
-        group.acceptDoubt("unseen-attempt");
         assertReason(group, "is running");
         group.kill(group.masterOf(0));
         assertReason(group, "has not been detected yet");
