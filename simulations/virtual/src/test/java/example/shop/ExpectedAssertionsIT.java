@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ForkJoinPool;
 import org.assertj.core.api.SoftAssertions;
 import org.awaitility.core.ConditionTimeoutException;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import redis.clients.jedis.Jedis;
@@ -33,6 +34,11 @@ class ExpectedAssertionsIT {
 
     private void checkIsLater() {
         assertTrue(Instant.now().isAfter(later));
+    }
+
+    @BeforeEach
+    void needsNoApplication(Redis redis) {
+        redis.acceptDoubt("no-application");
     }
 
     @Test

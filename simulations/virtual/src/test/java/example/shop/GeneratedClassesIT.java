@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.junit.HearsayRedis;
+import hearsay.simulations.junit.Redis;
 import hearsay.simulations.junit.Simulated;
 import hearsay.tiers.ComputeOnly;
 import java.lang.invoke.MethodHandles;
@@ -13,6 +14,7 @@ import net.bytebuddy.ByteBuddy;
 import net.bytebuddy.dynamic.DynamicType;
 import net.bytebuddy.dynamic.loading.ClassLoadingStrategy;
 import net.bytebuddy.implementation.FixedValue;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +26,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @HearsayRedis
 @ComputeOnly
 class GeneratedClassesIT {
+
+    @BeforeEach
+    void needsNoApplication(Redis redis) {
+        redis.acceptDoubt("no-application");
+    }
 
     @Test
     void static_state_is_fresh_in_the_loader_of_the_test() throws Exception {

@@ -53,6 +53,7 @@ class InjectedKeywordsIT {
                 "send = 7000, command = BGSAVE"
             })
     void a_fault_is_counted_and_the_cluster_recovers(String line, Cluster cluster) {
+        cluster.acceptDoubt("no-application");
         try (var fault = cluster.inject(line)) {
             cluster.nodes("7000").getFirst().call("SET", "b", "1");
             assertThat(fault.awaitApplied(1).applied()).isPositive();
@@ -63,6 +64,7 @@ class InjectedKeywordsIT {
     @Test
     @HearsayRedis
     void a_duration_counts_virtual_time(Redis redis) throws InterruptedException {
+        redis.acceptDoubt("no-application");
         redis.inject("full-disk = master, for = 2m");
         Thread.sleep(119_000);
         assertThat(redis.call("SAVE").text()).startsWith("ERR");

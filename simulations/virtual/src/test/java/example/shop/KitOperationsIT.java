@@ -46,6 +46,7 @@ class KitOperationsIT {
     @Test
     @HearsayRedis
     void optionally_covers_only_its_own_thread_and_lasts_across_a_wait(Redis redis) {
+        redis.acceptDoubt("no-application");
         redis.optionally(() -> {
             CompletableFuture.runAsync(() -> redis.inject(ClientFault.dropReply().command("INCR")))
                     .join();
@@ -72,6 +73,7 @@ class KitOperationsIT {
             old.restart();
             cluster.awaitHealthy();
             assertThat(cluster.failover(SLOT)).isSameAs(old);
+            assertThat(jedis.get("basket")).isEqualTo("apples");
         }
     }
 
@@ -150,6 +152,7 @@ class KitOperationsIT {
     @Test
     @HearsayManagedPrimary
     void a_dead_host_is_refused_because_the_network_is_simulated(ManagedPrimary primary) {
+        primary.acceptDoubt("no-application");
         assertThatThrownBy(() -> primary.failover(OldConnections.DROPPED))
                 .hasMessageContaining("needs real sockets");
     }

@@ -1,12 +1,14 @@
 package example.shop;
 
 import hearsay.simulations.junit.HearsayRedis;
+import hearsay.simulations.junit.Redis;
 import hearsay.simulations.junit.Simulated;
 import hearsay.simulations.virtual.OutsideState;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
@@ -20,6 +22,11 @@ public class Slow {
     @BeforeAll
     static void setUp() throws InterruptedException {
         Thread.sleep(3000);
+    }
+
+    @BeforeEach
+    void needsNoApplication(Redis redis) {
+        redis.acceptDoubt("no-application");
     }
 
     @Test

@@ -144,7 +144,6 @@ final class DoubtsIT {
     void a_test_that_asserts_through_the_kit_needs_no_application_until_it_asks_for_the_address() {
         try (var primary = ManagedPrimary.start()) {
             primary.failover();
-            primary.awaitHealthy();
             assertThat(namesOfDoubts(primary)).containsExactly("no-application");
             primary.awaitFailover();
             assertThat(primary.doubts()).isEmpty();
