@@ -70,6 +70,7 @@ class TableRowsTest {
             writer.set("a", "1");
             primary.failover(OldConnections.READONLY);
             assertThatThrownBy(() -> writer.set("a", "2")).hasMessageStartingWith("READONLY");
+            primary.acceptDoubt("missed-fault"); // for the second failover
             var oldMaster = primary.master();
             primary.awaitHealthy();
             assertThat(primary.failover()).isNotEqualTo(oldMaster);
