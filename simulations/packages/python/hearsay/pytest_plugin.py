@@ -1,4 +1,4 @@
-"""The fixtures, and the hooks that fail a test that has tested nothing. pytest loads this module through an entry point.
+"""The fixtures, and the hooks that fail a test that has tested nothing. pytest loads them through an entry point.
 
 A fault belongs to the test during which it was injected, whatever its group. The exception is a fault from a fixture
 that several tests share, which has until that fixture's teardown to match.

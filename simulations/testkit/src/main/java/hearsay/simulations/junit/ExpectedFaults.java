@@ -68,8 +68,9 @@ final class ExpectedFaults {
                 .toList();
     }
 
+    /// Returns whether there is no fault, apart from optional ones.
     boolean isEmpty() {
-        return expectations.isEmpty();
+        return expectations.stream().allMatch(fault -> fault.isOptional);
     }
 
     /// Records a fault that is complete and has had no effect.
