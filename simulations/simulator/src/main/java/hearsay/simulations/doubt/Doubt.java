@@ -49,9 +49,7 @@ public record Doubt(Kind kind, String subject, String text) {
         MISSED_PEAK(Level.WARNING),
         IGNORED_DIRECTIVE(Level.WARNING),
         INCOMPLETE_COPY(Level.WARNING),
-        WEAK_STEP(Level.WARNING),
-        REPLACED_SETTING(Level.WARNING),
-        AMBIGUOUS_PORT(Level.WARNING),
+        
 
         UNOBSERVED_FAULT(Level.ASSUMPTION),
         UNTESTED_RULE(Level.ASSUMPTION),

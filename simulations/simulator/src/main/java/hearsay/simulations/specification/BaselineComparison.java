@@ -33,7 +33,7 @@ record BaselineComparison(Change change, String reason, Optional<Long> seed) {
         UNCHANGED,
         FIXED,
         FAILS_ON_BOTH,
-        CANNOT_TELL,
+        UNDECIDED,
         REGRESSION;
 
         String label() {
@@ -43,7 +43,7 @@ record BaselineComparison(Change change, String reason, Optional<Long> seed) {
         Outcome outcome() {
             return switch (this) {
                 case BASELINE, UNCHANGED, FIXED, FAILS_ON_BOTH -> Outcome.PASSED;
-                case CANNOT_TELL -> Outcome.UNDECIDED;
+                case UNDECIDED -> Outcome.UNDECIDED;
                 case REGRESSION -> Outcome.VIOLATED;
             };
         }
@@ -62,13 +62,13 @@ record BaselineComparison(Change change, String reason, Optional<Long> seed) {
         if (server.hasUndecided())
             findings.add(
                     new BaselineComparison(
-                            Change.CANNOT_TELL,
+                            Change.UNDECIDED,
                             "A run is undecided, so it could hide a regression."));
         for (var unobserved : server.unobservedInvariants().entrySet())
             if (baseline.hasShown(unobserved.getKey()))
                 findings.add(
                         new BaselineComparison(
-                                Change.CANNOT_TELL,
+                                Change.UNDECIDED,
                                 "The invariant %s holds on the baseline, but is not observable here: %s."
                                         .formatted(unobserved.getKey(), unobserved.getValue())));
         for (Check check : baseline.failed())
@@ -104,7 +104,7 @@ record BaselineComparison(Change change, String reason, Optional<Long> seed) {
 
     private static BaselineComparison reworded(String finding, String event) {
         return new BaselineComparison(
-                Change.CANNOT_TELL,
+                Change.UNDECIDED,
                 "%s That may be only because this build has reworded or removed a log line for '%s'. Restore the line to find out."
                         .formatted(finding, event));
     }
@@ -125,7 +125,7 @@ record BaselineComparison(Change change, String reason, Optional<Long> seed) {
                             Change.FAILS_ON_BOTH,
                             check.description() + ", and the baseline fails before it.")
                     : new BaselineComparison(
-                            Change.CANNOT_TELL,
+                            Change.UNDECIDED,
                             check.description() + ", but the baseline has no result for it.");
         }
         String counts =
@@ -146,7 +146,7 @@ record BaselineComparison(Change change, String reason, Optional<Long> seed) {
         return before.failed() == 0 || pValue(before, after) < SIGNIFICANCE
                 ? new BaselineComparison(Change.REGRESSION, counts, server.firstFailingSeed(check))
                 : new BaselineComparison(
-                        Change.CANNOT_TELL, counts + " That may be random; use more --seeds.");
+                        Change.UNDECIDED, counts + " That may be random; use more --seeds.");
     }
 
     /// Returns the probability that at least this many of all failures fall on the server if both

@@ -73,7 +73,7 @@ final class CheckCounts {
     }
 
     synchronized void add(RunResult run, RuleResult.Status status) {
-        hasUndecided |= status == RuleResult.Status.CANNOT_TELL;
+        hasUndecided |= status == RuleResult.Status.UNDECIDED;
         add(KEEPS_RUNNING, true, run.seed());
         if (recordsLoggedEvents) run.eventLog().serverLogs().values().forEach(this::addEvents);
         var results = run.steps().results().iterator();

@@ -43,7 +43,7 @@ record RuleAnswer(RuleTable table, boolean showsAll) {
                 withoutExplainedGaps());
     }
 
-    /// The reason why a test cannot tell is shown with that test, and not again below all of them.
+    /// The reason why a test is undecided is shown with that test, and not again below all of them.
     private Verdict withoutExplainedGaps() {
         Verdict verdict = table.verdict();
         if (testsWith(RuleTable.Cell::needsEvidence).isEmpty()) return verdict;
@@ -90,7 +90,7 @@ record RuleAnswer(RuleTable table, boolean showsAll) {
                 outcome.name(),
                 tests.isEmpty()
                         ? Headline.explainFailure(verdict)
-                        : describe(tests, "could not tell"));
+                        : describe(tests, tests.size() == 1 ? "is undecided" : "are undecided"));
     }
 
     private String describePass(boolean isComparison) {
@@ -150,7 +150,7 @@ record RuleAnswer(RuleTable table, boolean showsAll) {
     private Optional<String> explain(RuleTable.Row row, int column) {
         RuleTable.Cell cell = row.cells().get(column);
         ServerColumn server = table.servers().get(column);
-        boolean isFailure = cell.result().status().compareTo(Status.CANNOT_TELL) >= 0;
+        boolean isFailure = cell.result().status().compareTo(Status.UNDECIDED) >= 0;
         boolean isNews =
                 isNotable(cell)
                         && !(cell.result().status().isKnownFailure()

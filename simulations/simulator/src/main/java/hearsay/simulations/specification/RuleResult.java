@@ -41,13 +41,13 @@ public record RuleResult(Status status, long seed, String detail, Optional<Strin
         NOT_APPLICABLE,
         KNOWN_DIFFERENCE,
         KNOWN_BUG,
-        CANNOT_TELL,
+        UNDECIDED,
         FAILED;
 
         static Status of(Outcome outcome) {
             return switch (outcome) {
                 case PASSED -> PASSED;
-                case UNDECIDED -> CANNOT_TELL;
+                case UNDECIDED -> UNDECIDED;
                 case VIOLATED -> FAILED;
             };
         }

@@ -92,7 +92,7 @@ public final class RuleRuns {
             counts.add(e, seed);
             if (seed == seeds.from()) firstEvidence = RunEvidence.of(e);
             runs.put(
-                    seed, new RuleResult(Status.CANNOT_TELL, seed, String.valueOf(e.getMessage())));
+                    seed, new RuleResult(Status.UNDECIDED, seed, String.valueOf(e.getMessage())));
             return LocalSeedRunner.failed(seed, e);
         }
     }
@@ -178,7 +178,7 @@ public final class RuleRuns {
         verdict.limits().forEach(counts::add);
         if (unmet.isEmpty()
                 && (runs.size() < seeds.count()
-                        || Status.of(verdict.outcome()) == Status.CANNOT_TELL))
+                        || Status.of(verdict.outcome()) == Status.UNDECIDED))
             counts.addUndecided();
         return counts;
     }
@@ -196,7 +196,7 @@ public final class RuleRuns {
         if (verdict.outcome() != Outcome.PASSED) return Status.of(verdict.outcome());
         return runs.values().stream()
                 .map(RuleResult::status)
-                .filter(status -> status != Status.CANNOT_TELL)
+                .filter(status -> status != Status.UNDECIDED)
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
     }

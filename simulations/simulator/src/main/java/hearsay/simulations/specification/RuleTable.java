@@ -46,7 +46,7 @@ record RuleTable(List<ServerColumn> servers, List<Row> rows, Verdict verdict, St
             Optional<FailureReport> failure) {
 
         boolean needsEvidence() {
-            return result.status().compareTo(Status.CANNOT_TELL) >= 0
+            return result.status().compareTo(Status.UNDECIDED) >= 0
                     || outcome() != Outcome.PASSED;
         }
 
@@ -59,7 +59,7 @@ record RuleTable(List<ServerColumn> servers, List<Row> rows, Verdict verdict, St
             if (comparison.isPresent()) return comparison.get().change().outcome();
             return switch (result.status()) {
                 case FAILED -> Outcome.VIOLATED;
-                case CANNOT_TELL -> Outcome.UNDECIDED;
+                case UNDECIDED -> Outcome.UNDECIDED;
                 default -> Outcome.PASSED;
             };
         }
@@ -258,7 +258,7 @@ record RuleTable(List<ServerColumn> servers, List<Row> rows, Verdict verdict, St
                         ", ", servers.get(server).label() + " against the baseline: ", ".");
         if (count(server, Status.NOT_APPLICABLE) == rows.size())
             return line.add("no test applies").toString();
-        for (Change change : List.of(Change.REGRESSION, Change.CANNOT_TELL, Change.FIXED)) {
+        for (Change change : List.of(Change.REGRESSION, Change.UNDECIDED, Change.FIXED)) {
             long count =
                     cellsOf(server)
                             .filter(cell -> cell.comparison.orElseThrow().change() == change)

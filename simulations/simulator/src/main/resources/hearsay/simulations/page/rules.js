@@ -33,7 +33,7 @@ export class Rules {
     const { rules } = this.data;
     const alarms = rules.filter(({ results }) => results.some(isAlarm));
     const failed = alarms.filter(({ results }) => results.some((cell) => cell.outcome === "violated"));
-    const rows = [...this.group("failed", failed), ...this.group("cannot tell", alarms.filter((rule) => !failed.includes(rule)))];
+    const rows = [...this.group("failed", failed), ...this.group("undecided", alarms.filter((rule) => !failed.includes(rule)))];
     const count = make("span", { className: "hint", role: "status" });
     const input = make("input", { type: "search", placeholder: "Filter by name, rule or result", ariaLabel: "Filter the tests" });
     input.oninput = () => (count.textContent = `${this.filter(input.value)} of ${rules.length} tests`);

@@ -26,12 +26,12 @@ class BaselineComparisonTest {
                     2,        2,        FAILS_ON_BOTH
                     2,        3,        FAILS_ON_BOTH
                     2.,       .2,       FAILS_ON_BOTH
-                    .,        ?,        CANNOT_TELL
-                    ?,        2,        CANNOT_TELL
-                    '',       2,        CANNOT_TELL
-                    22,       2?,       CANNOT_TELL
-                    h,        h,        CANNOT_TELL
-                    2...,     22..,     CANNOT_TELL
+                    .,        ?,        UNDECIDED
+                    ?,        2,        UNDECIDED
+                    '',       2,        UNDECIDED
+                    22,       2?,       UNDECIDED
+                    h,        h,        UNDECIDED
+                    2...,     22..,     UNDECIDED
                     2......., 22222222, REGRESSION
                     ....,     ?..2,     REGRESSION
                     2,        1,        REGRESSION
@@ -53,7 +53,7 @@ class BaselineComparisonTest {
 
         assertThat(comparison.change())
                 .as(comparison.reason())
-                .isEqualTo(BaselineComparison.Change.CANNOT_TELL);
+                .isEqualTo(BaselineComparison.Change.UNDECIDED);
         assertThat(comparison.reason()).contains("votes-suffice", "promoted a second time");
         assertThat(BaselineComparison.of(reusesVotes, reusesVotes, Set.of()).change())
                 .isEqualTo(BaselineComparison.Change.UNCHANGED);

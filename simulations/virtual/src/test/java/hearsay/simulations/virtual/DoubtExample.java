@@ -13,7 +13,7 @@ import java.util.Optional;
 /// @param server the value of `--server`
 /// @param isSwept whether only a sweep has the doubt
 record DoubtExample(String text, int seeds, Optional<String> server, boolean isSwept) {
-    /// The file `nodes.txt`. Its master has the port that the copy gives to the second node.
+    /// The file `nodes.txt`. 
     private static final String NODES =
             """
             0000000000000000000000000000000000000001 10.0.0.1:7001@17001 myself,master - 0 0 1 connected 0-16000
@@ -67,19 +67,10 @@ record DoubtExample(String text, int seeds, Optional<String> server, boolean isS
             case INCOMPLETE_OPERATION ->
                     of(SHARD + "world.kubernetes.budget.max-unavailable = 0, faults = [{ at = 1s, drain = 7000 }]");
             case INCOMPLETE_COPY, COPIED_INPUT -> of(COPY);
-            case AMBIGUOUS_PORT -> of(COPY + "faults = [{ at = 1s, pause = 7001, for = 10ms }]");
             case HIDDEN_LOSS -> onRealServer(PAIR + EVICTION);
             case UNCHECKED_INVARIANT -> of(PAIR + EVICTION);
-            case WEAK_STEP ->
-                    of(
-                            PAIR
-                                    + "steps = [{ pause = 7000, for = 1s }, { send = 7000, command = PING, reply = PONG, within = 100ms }]");
             case UNTESTED_RULE, CUSTOM_RULES -> of(SHARD + RULES);
             case IDENTICAL_RUNS -> swept(PAIR + CLIENT);
-            case REPLACED_SETTING ->
-                    swept(
-                            PAIR
-                                    + "faults = [{ at = 1s, send = 7000, command = CONFIG SET maxclients 99 }]");
             case NARROW_MARGIN ->
                     of(
                             PAIR
