@@ -48,7 +48,7 @@ public record Schedule(
     }
 
     Schedule withoutEarlyEnd() {
-        return new Schedule(Optional.empty(), pairsFaults, cases, age);
+        return new Schedule(Optional.empty(), cases, age);
     }
 
     List<String> toLines() {
