@@ -130,7 +130,7 @@ public final class MemoryResults {
                             : "the limit kills the whole container");
         return List.of(
                 "Assumed: " + String.join("; ", facts) + ".",
-                "Assumed to take no memory: the empty process, huge pages, the page cache, and rehashing.");
+                "Assumed to take no memory: the empty process, huge pages, the page cache, and rehashing. The host's overcommit is not modelled.");
     }
 
     private static List<String> describeData(DataPlan data) {
