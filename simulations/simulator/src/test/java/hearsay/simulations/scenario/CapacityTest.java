@@ -106,12 +106,13 @@ class CapacityTest {
     }
 
     @Test
-    void a_backlog_that_needs_hours_is_undecided() {
+    void a_backlog_that_needs_hours_does_not_pass() {
         // A cluster client would wait for its slot map, and so build no backlog.
         var result =
                 run(OVERLOAD.formatted(0.01, 10_000) + "world { standalone = yes, replicas = 0 }");
 
-        assertThat(ScenarioFixture.failedInvariants(result)).containsExactly("queue-limit");
+        assertThat(Verdict.of(result).outcome()).isNotEqualTo(Outcome.PASSED);
+        assertThat(result.load().orElseThrow().summary().worst().serves()).isFalse();
     }
 
     @Test
