@@ -5,7 +5,6 @@ import subprocess
 import sys
 from contextlib import suppress
 
-import pytest
 from redis import Redis
 
 pytest_plugins = ["pytester"]
@@ -39,7 +38,6 @@ def test_a_fault_lists_the_commands_that_it_hit(hearsay):
 
 
 SWITCHED_SUITE = """
-import pytest
 
 @pytest.fixture
 def full_disk(hearsay): hearsay.single().inject("full-disk")
