@@ -6,6 +6,7 @@ import hearsay.node.port.Machine;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /// The machine information that a simulated node sees: a small, constant machine on which nothing
 /// takes any time.
@@ -18,7 +19,7 @@ record SimulatedMachine(
         LongConsumer pause,
         BiConsumer<CompletionStage<?>, Runnable> block,
         DeclaredData declaredData,
-        Host host)
+        Supplier<DataObserver> observer)
         implements Machine {
 
     private static final long MIB = 1024 * 1024;
@@ -83,7 +84,7 @@ record SimulatedMachine(
 
     @Override
     public DataObserver dataObserver() {
-        return host.dataObserver();
+        return observer.get();
     }
 
     @Override

@@ -149,7 +149,7 @@ final class SimulatedNode implements SimulatedProcess, NodeActor.Owner {
                                 this::pauseFor,
                                 loop::blockOnSockets,
                                 data,
-                                host),
+                                host::dataObserver),
                         behavior.disk().apply(disk));
         var clustered =
                 new NodeActor.ClusterDependencies(

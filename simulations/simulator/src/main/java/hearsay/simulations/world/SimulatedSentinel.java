@@ -10,6 +10,7 @@ import hearsay.node.durable.ConfigWriter;
 import hearsay.node.fault.ClientFaults;
 import hearsay.node.link.LinkListener;
 import hearsay.node.parts.NodeComponents;
+import hearsay.node.port.DataObserver;
 import hearsay.node.port.DeclaredData;
 import hearsay.node.port.Environment;
 import hearsay.rules.ProtocolRules;
@@ -100,7 +101,7 @@ final class SimulatedSentinel implements SimulatedProcess, SentinelListener {
                                 FIRST_PID + host.startCount(),
                                 _ -> {},
                                 (_, _) -> {},
-                                DeclaredData.NONE, host),
+                                DeclaredData.NONE, () -> DataObserver.NONE),
                         disk);
         var sentinelWorld =
                 new hearsay.sentinel.actor.SentinelWorld(

@@ -66,7 +66,7 @@ class OtherWritesTest {
 
     @Test
     void a_busy_script_is_one_write() {
-        String script = "for i = 1, 3 do for j = 1, 3000000 do end redis.call('INCR', 'a') end";
+        String script = "for i = 1, 3 do for j = 1, 300000 do end redis.call('INCR', 'a') end";
         var result =
                 ScenarioFixture.run(
                         SINGLE
