@@ -25,6 +25,8 @@ final class LossRecount {
     /// Matches the entries that delete or evict keys, whose writes are then missing but not lost.
     static final String DELETES = "FLUSH(ALL|DB)|DEL |maxmemory-policy";
 
+    private static final String PATTERNS = "^load = kind = (?!(counters|registers|lists|streams)\\b)";
+
     private LossRecount() {}
 
     static void check(Run run, Findings findings) {
@@ -88,8 +90,9 @@ final class LossRecount {
     }
 
     /// Returns an upper bound for the writes that set up accounts or consume a stream. The history
-    /// lacks the XGROUP CREATE that may precede each read.
+    /// lacks the XGROUP CREATE that may precede each read, and all writes of patterns.
     private static double mostOtherWrites(Run run) {
+        if (run.draft().has(PATTERNS)) return POSITIVE_INFINITY;
         return run.calls().stream()
                 .mapToInt(call ->
                         switch (call.command()) {
