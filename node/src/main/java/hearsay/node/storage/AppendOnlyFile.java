@@ -270,7 +270,8 @@ public final class AppendOnlyFile implements Propagation.Sink {
         if (settings.storage().timestamps()) writeTimestamp();
         commands.write(database, command);
         if (writer.hasFile())
-            dataset.observer().onAppended(files.openPath(), writer.size() + writer.unwrittenBytes());
+            dataset.observer()
+                    .onAppended(files.openPath(), writer.size() + writer.unwrittenBytes());
         onAppended.run();
     }
 

@@ -173,7 +173,9 @@ final class DataLoader {
             var data = readSnapshot(server.keyspaces().emptyCopy(), false);
             if (flush) {
                 server.keyspaces().adopt(data.keyspaces());
-                server.dataset().observer().onFileLoaded(server.settings().storage().snapshotPath(), 0);
+                server.dataset()
+                        .observer()
+                        .onFileLoaded(server.settings().storage().snapshotPath(), 0);
                 functions.replaceAll(functions.compile(data.libraries()));
             } else {
                 if (!merge) checkNoDuplicateKeys(data.keyspaces());

@@ -52,6 +52,9 @@ class StoredScenarioSettingsTest {
                         : key.endsWith("/library")
                                 ? value.replace("redis-py", "redis-py-7")
                                 : value);
+        // These limits were about the first failover.
+        stored.replaceAll((key, value) ->
+                key.startsWith("/limits/") ? value.replace("failover", "first failover") : value);
         stored.keySet()
                 .removeIf(key -> key.matches(".*/(origins/hearsay.*|hearsay-separate-elections)"));
 

@@ -148,7 +148,9 @@ class UsageErrorsTest {
     void bad_arguments_of_clients_are_usage_errors(String arguments, String message) {
         var result = CliResult.run(("check clients " + arguments).split(" ", -1));
 
-        assertThat(result.exitCode()).as(result.output()).isEqualTo(2);
+        assertThat(result.exitCode())
+                .as(result.output())
+                .isEqualTo(arguments.contains("missing.") ? 64 : 2);
         assertThat(result.output()).contains(message);
     }
 

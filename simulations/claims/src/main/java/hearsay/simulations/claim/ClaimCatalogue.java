@@ -20,7 +20,7 @@ public final class ClaimCatalogue {
 
     private static final String DIRECTORY = "/claims";
     private static final String SUFFIX = ".conf";
-    
+
     private static final int MAX_SUGGESTIONS = 3;
 
     private ClaimCatalogue() {}
@@ -49,7 +49,8 @@ public final class ClaimCatalogue {
         List<String> ids = ids();
         if (ids.contains(id)) return claim(id);
         throw new CommandFailedException(
-                CommandFailedException.USAGE, "There is no claim '%s'. The closest matches:%n%s"
+                CommandFailedException.USAGE,
+                "There is no claim '%s'. The closest matches:%n%s"
                         .formatted(
                                 idOrFile,
                                 findClosest(idOrFile).stream()

@@ -4,7 +4,6 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValue;
 import hearsay.simulations.claim.metric.MetricCollector;
-import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.limit.Bound;
 import hearsay.simulations.measure.Measurements;
 import hearsay.simulations.scenario.OldWords;
@@ -78,7 +77,7 @@ final class ClaimParser {
                     0, "a claim file must be named after its chapter and a number, as in R10.conf");
         try {
             Config root = new HoconReader().parse(OldWords.renameIncludes(text), fileName);
-            
+
             Config claim = replaceAliases(root.getConfig("claim"));
             Set<String> knownKeys = new TreeSet<>(CLAIM_KEYS);
             knownKeys.addAll(TRIAL_KEYS);

@@ -1,7 +1,5 @@
 package hearsay.simulations.claim;
 
-import java.util.Collections;
-import java.util.EnumSet;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.console.CommandFailedException;
@@ -22,7 +20,9 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,8 +62,6 @@ import picocli.CommandLine.Spec;
             "  ${ROOT-COMMAND-NAME} check claims --all --report book.html"
         })
 public final class ClaimsCommand implements Callable<Integer> {
-
-    
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -169,7 +167,7 @@ public final class ClaimsCommand implements Callable<Integer> {
                     out.println("Violated in these runs: " + String.join(", ", violated) + ".");
             } catch (CommandFailedException e) {
                 results.add(Outcome.UNDECIDED);
- skipReasons.put(claim.id(), e.text());
+                skipReasons.put(claim.id(), e.text());
                 JsonReport.add(out, "claims", toJson(claim).put("skipped", e.text()));
                 out.println(claim.id() + "  " + e.text());
             }
@@ -182,7 +180,9 @@ public final class ClaimsCommand implements Callable<Integer> {
 
     private static Outcome judge(ClaimOutcome outcome) {
         if (outcome.isAsExpected()) return Outcome.PASSED;
-        return outcome.gaps().isEmpty() && outcome.isDecided() ? Outcome.VIOLATED : Outcome.UNDECIDED;
+        return outcome.gaps().isEmpty() && outcome.isDecided()
+                ? Outcome.VIOLATED
+                : Outcome.UNDECIDED;
     }
 
     private static JsonObject toJson(Claim claim) {

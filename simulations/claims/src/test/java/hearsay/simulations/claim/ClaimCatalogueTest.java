@@ -126,8 +126,7 @@ class ClaimCatalogueTest {
         ClaimOutcome outcome = outcome("failover < 5000", NO_METRICS);
 
         assertThat(outcome.isAsExpected()).isFalse();
-        assertThat(OutcomeFormatter.of(outcome))
-                .contains("Undecided", ClaimOutcome.NOT_MEASURED);
+        assertThat(OutcomeFormatter.of(outcome)).contains("Undecided", ClaimOutcome.NOT_MEASURED);
     }
 
     @Test

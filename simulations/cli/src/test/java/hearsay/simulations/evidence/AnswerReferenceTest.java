@@ -7,10 +7,6 @@ import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.doubt.Doubt.Level;
-
-import hearsay.simulations.review.verdict.ReviewVerdict;
-import hearsay.simulations.specification.ProtocolCommand;
-import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/// Generates the manual's lists of verdicts, doubts and exit codes. Names, levels
-/// and codes come from the code, and the meanings of doubts from the resource `doubts.txt`.
+/// Generates the manual's lists of verdicts, doubts and exit codes. Names, levels and codes come
+/// from the code, and the meanings of doubts from the resource `doubts.txt`.
 class AnswerReferenceTest {
     @Test
     void the_list_of_doubts_is_current() throws IOException {
@@ -32,21 +28,37 @@ class AnswerReferenceTest {
                 Files.readAllLines(Path.of("src/test/resources/doubts.txt")).stream()
                         .map(line -> line.split(": ", 2))
                         .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));
-        assertThat(meanings).containsOnlyKeys(Stream.of(Kind.values()).filter(kind -> kind.level() != Level.ASSUMPTION).map(Kind::keyword).toList());
+        assertThat(meanings)
+                .containsOnlyKeys(
+                        Stream.of(Kind.values())
+                                .filter(kind -> kind.level() != Level.ASSUMPTION)
+                                .map(Kind::keyword)
+                                .toList());
 
         assertCurrent("Undecided", tableOf(Level.UNDECIDED, meanings));
         assertCurrent("Warnings", tableOf(Level.WARNING, meanings));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"sim", "replay", "run", "check protocol", "review", "search", "up", "check clients"})
+    @ValueSource(
+            strings = {
+                "sim",
+                "replay",
+                "run",
+                "check protocol",
+                "review",
+                "search",
+                "up",
+                "check clients"
+            })
     void errors_have_the_same_exit_codes_in_every_command(String name) {
         CommandLine command = Launcher.commandLine();
         for (String word : name.split(" ", -1)) command = command.getSubcommands().get(word);
 
         assertThat(command.getCommandSpec().exitCodeOnExecutionException())
                 .isEqualTo(CommandFailedException.INTERNAL_ERROR);
- assertThat(command.getCommandSpec().exitCodeOnInvalidInput()).isEqualTo(CommandFailedException.USAGE);
+        assertThat(command.getCommandSpec().exitCodeOnInvalidInput())
+                .isEqualTo(CommandFailedException.USAGE);
     }
 
     @Test
@@ -70,7 +82,8 @@ class AnswerReferenceTest {
         return switch (outcome) {
             case VIOLATED ->
                     "An [invariant](invariants.md) was violated, a [step](steps.md) failed, or a [limit](limits.md) was exceeded.";
-            case UNDECIDED -> "The runs did not do what was asked, or their evidence does not decide.";
+            case UNDECIDED ->
+                    "The runs did not do what was asked, or their evidence does not decide.";
             case PASSED -> "All that was asked for was tried, and held in every run.";
         };
     }
@@ -82,14 +95,11 @@ class AnswerReferenceTest {
     }
 
     private static String tableOf(Level level, Map<String, String> meanings) {
-        var table =
-                new StringBuilder("| name | meaning |\n|---|---|");
+        var table = new StringBuilder("| name | meaning |\n|---|---|");
         for (Kind kind : Kind.values()) {
             if (kind.level() != level) continue;
             table.append(row("`" + kind.keyword() + "`", meanings.get(kind.keyword())));
         }
         return table.toString();
     }
-
-    
 }

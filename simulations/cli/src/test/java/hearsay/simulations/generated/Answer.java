@@ -74,12 +74,17 @@ record Answer(int exitCode, JSONObject json, String text, List<Rung> limits) {
 
     boolean hasGap() {
         return objects(result(), "doubts").stream()
-                .anyMatch(doubt -> doubt.getString("kind").matches("no-result|missing-(fault|load)|rejected-command|unexercised-invariant|unused-rules"));
+                .anyMatch(doubt ->
+                        doubt.getString("kind")
+                                .matches(
+                                        "no-result|missing-(fault|load)|rejected-command|unexercised-invariant|unused-rules"));
     }
 
     /// Returns the duration of the first failover, which only a run with several reports by itself.
     double firstFailover() {
-        return Double.isNaN(figure("first failover")) ? figure("failover") : figure("first failover");
+        return Double.isNaN(figure("first failover"))
+                ? figure("failover")
+                : figure("first failover");
     }
 
     List<String> violatedInvariants() {

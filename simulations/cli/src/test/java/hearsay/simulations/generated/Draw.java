@@ -45,7 +45,9 @@ final class Draw {
         addFailures(examination);
         try {
             examination.run().ifPresent(undecided::add);
-            examination.run().ifPresent(run -> warnings.addWithoutLimits(draft.seed(), run.answer()));
+            examination
+                    .run()
+                    .ifPresent(run -> warnings.addWithoutLimits(draft.seed(), run.answer()));
         } catch (RuntimeException | AssertionError e) {
             addFailures(Examination.ofError(draft, e));
         }

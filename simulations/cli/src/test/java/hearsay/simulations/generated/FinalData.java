@@ -81,14 +81,19 @@ final class FinalData {
             String command = write.isTransaction() ? "EXEC" : write.command();
             var exchange = log.stream().filter(each -> each.isOf(command)).findFirst();
             Optional<String> reply = exchange.flatMap(Exchange::reply);
-            if (reply.filter(text -> text.matches("(?s)(1\\) )?\\(error\\).*")).isPresent()) continue;
+            if (reply.filter(text -> text.matches("(?s)(1\\) )?\\(error\\).*")).isPresent())
+                continue;
             List<List<String>> longer = new ArrayList<>();
             for (List<String> history : histories) {
                 var next = new ArrayList<>(history);
-                next.add(write.command().startsWith("CLUSTER FLUSHSLOT") ? "FLUSHDB" : write.command());
+                next.add(
+                        write.command().startsWith("CLUSTER FLUSHSLOT")
+                                ? "FLUSHDB"
+                                : write.command());
                 longer.add(next);
             }
-            if (reply.filter(NO_EFFECT.asMatchPredicate().negate()).isEmpty()) longer.addAll(histories);
+            if (reply.filter(NO_EFFECT.asMatchPredicate().negate()).isEmpty())
+                longer.addAll(histories);
             histories = longer;
         }
         return histories;
@@ -103,15 +108,15 @@ final class FinalData {
         List<List<String>> shorter = new ArrayList<>();
         for (int from = 0; from < history.size(); from++) {
             // A flush is a write even if it finds no data.
-            if (states.get(from).equals(states.get(from + 1)) && !history.get(from).matches(".*(FLUSH|SWAPDB).*")) continue;
+            if (states.get(from).equals(states.get(from + 1))
+                    && !history.get(from).matches(".*(FLUSH|SWAPDB).*")) continue;
             for (int to = from + 1; to <= history.size(); to++) {
                 var rest = new ArrayList<>(history);
                 rest.subList(from, to).clear();
                 shorter.add(rest);
             }
         }
-        return !shorter.isEmpty()
-                && replay(shorter, version).contains(states.getLast());
+        return !shorter.isEmpty() && replay(shorter, version).contains(states.getLast());
     }
 
     /// Returns the data that each history leaves on an empty node.
@@ -135,8 +140,16 @@ final class FinalData {
 
     private JsonResult run(String scenario, long seed, String limit) {
         JsonResult result =
-                cli.execute(scenario, "--seed", Long.toString(seed), "--limit", limit, "--out", saved.toString());
-        if (!result.json().has("limits")) throw new IllegalStateException(result.errors() + scenario);
+                cli.execute(
+                        scenario,
+                        "--seed",
+                        Long.toString(seed),
+                        "--limit",
+                        limit,
+                        "--out",
+                        saved.toString());
+        if (!result.json().has("limits"))
+            throw new IllegalStateException(result.errors() + scenario);
         return result;
     }
 
@@ -159,13 +172,17 @@ final class FinalData {
         List<String> dataSets = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
             if (!keys.get(i).startsWith("\"keys")) continue;
-            var libraries = LIBRARY_NAME.matcher(functions.get(i)).results().map(MatchResult::group);
+            var libraries =
+                    LIBRARY_NAME.matcher(functions.get(i)).results().map(MatchResult::group);
             dataSets.add(keys.get(i) + "\n" + libraries.sorted().toList());
         }
         return dataSets;
     }
 
     private static List<String> repliesTo(String command, List<Exchange> log) {
-        return log.stream().filter(each -> each.isOf(command)).flatMap(each -> each.reply.stream()).toList();
+        return log.stream()
+                .filter(each -> each.isOf(command))
+                .flatMap(each -> each.reply.stream())
+                .toList();
     }
 }

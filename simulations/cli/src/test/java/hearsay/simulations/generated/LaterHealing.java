@@ -6,8 +6,8 @@ import java.util.List;
 /// Repeats a scenario with clients that stop at the same time, while its faults go on. The moment
 /// of the final healing must change nothing that the clients got.
 ///
-/// A run that has gone on after `lasts` is compared with one whose clients go on too. An outage that
-/// cannot end must not end there.
+/// A run that has gone on after `lasts` is compared with one whose clients go on too. An outage
+/// that cannot end must not end there.
 final class LaterHealing {
     private static final int EXTRA_SECONDS = 30;
     private static final List<String> CLIENT_METRICS =
@@ -76,8 +76,7 @@ final class LaterHealing {
                                 Draft.keyOf(entry).equals("load") ? entry + ", " + until : entry)
                         .toList();
         Draft longer =
-                new Draft(draft.seed(), entries)
-                        .with("lasts = " + (draft.lasts() + seconds) + "s");
+                new Draft(draft.seed(), entries).with("lasts = " + (draft.lasts() + seconds) + "s");
         return draft.has("^workload.until") ? longer : longer.with("workload." + until);
     }
 }

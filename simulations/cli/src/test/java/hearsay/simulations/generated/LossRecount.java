@@ -25,7 +25,8 @@ final class LossRecount {
     /// Matches the entries that delete or evict keys, whose writes are then missing but not lost.
     static final String DELETES = "FLUSH(ALL|DB)|DEL |maxmemory-policy";
 
-    private static final String PATTERNS = "^load = kind = (?!(counters|registers|lists|streams)\\b)";
+    private static final String PATTERNS =
+            "^load = kind = (?!(counters|registers|lists|streams)\\b)";
 
     private LossRecount() {}
 
@@ -84,7 +85,8 @@ final class LossRecount {
         if (isExact) findings.requireEqual("discarded writes were read back", missing, least);
         if (isExact) findings.checkValue(answer, new Range(LOST, missing, missing + others));
         else findings.checkLimits(answer, new Range(LOST, least, acknowledged.size() + others));
-        findings.checkLimits(answer, Range.atLeast(LOST_SHARE, 100 * least / (acknowledged.size() + others)));
+        findings.checkLimits(
+                answer, Range.atLeast(LOST_SHARE, 100 * least / (acknowledged.size() + others)));
         checkDetails(run, lost, findings);
         if (isExact && others == 0) estimateAges(run, lost, findings);
     }

@@ -7,7 +7,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Counts the answers that are undecided or have a warning, among the scenarios whose faults all took effect.
+/// Counts the answers that are undecided or have a warning, among the scenarios whose faults all
+/// took effect.
 final class WarningShare {
     private final Map<String, Set<Long>> seedsByKind = new TreeMap<>();
     private int scenarioCount;
@@ -15,7 +16,10 @@ final class WarningShare {
 
     /// Leaves out the limits of the ladder, of which some are always undecided.
     void addWithoutLimits(long seed, Answer answer) {
-        add(seed, answer, doubtsOf(answer).stream().filter(kind -> !kind.equals("undecided-limit")).toList());
+        add(
+                seed,
+                answer,
+                doubtsOf(answer).stream().filter(kind -> !kind.equals("undecided-limit")).toList());
     }
 
     void add(long seed, Answer answer) {
@@ -26,8 +30,7 @@ final class WarningShare {
         if (!answer.haveAllFaultsHit()) return;
         scenarioCount++;
         if (!kinds.isEmpty()) warnedCount++;
-        for (String kind : kinds)
-            seedsByKind.computeIfAbsent(kind, _ -> new TreeSet<>()).add(seed);
+        for (String kind : kinds) seedsByKind.computeIfAbsent(kind, _ -> new TreeSet<>()).add(seed);
     }
 
     double percent() {

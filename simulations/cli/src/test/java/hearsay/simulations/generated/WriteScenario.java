@@ -79,7 +79,8 @@ record WriteScenario(String version, List<String> settings, List<Write> writes) 
     private static final Map<String, String> WORLDS =
             Map.of(
                     "cluster", "world.node-timeout = 1s",
-                    "sentinel", "world { masters = 1, sentinels { count = 3, down-after = 1s, failover-timeout = 3s } }",
+                    "sentinel",
+                            "world { masters = 1, sentinels { count = 3, down-after = 1s, failover-timeout = 3s } }",
                     "managed", "world.managed.down-after = 1s",
                     "standalone", "world.standalone = yes");
 
@@ -100,14 +101,16 @@ record WriteScenario(String version, List<String> settings, List<Write> writes) 
         var random = new SplittableRandom(seed);
         Table.Row row = Table.pick(Table.read("disruptions.txt"), random);
         String topology = Table.pick(row.topologies(), random);
-        String version = Table.pick(List.of("redis-7.2", "redis-8.4", "redis-8.4", "valkey-9.0"), random);
+        String version =
+                Table.pick(List.of("redis-7.2", "redis-8.4", "redis-8.4", "valkey-9.0"), random);
         List<String> settings = new ArrayList<>(List.of(WORLDS.get(topology)));
         for (String entry : row.section()) settings.add(Table.resolve(entry, random));
         for (String entry : row.entries()) settings.add(Table.resolve(entry, random));
         List<String> commands = new ArrayList<>(commands());
         CommandTable table = Commands.table(ServerVersion.fromId(version).orElseThrow());
         commands.removeIf(command -> table.lookup(Arguments.of(command.split(" "))) == null);
-        commands.removeIf(command -> command.matches(topology.equals("cluster") ? "(MOVE|SWAPDB) .*" : "CLUSTER .*"));
+        commands.removeIf(command ->
+                command.matches(topology.equals("cluster") ? "(MOVE|SWAPDB) .*" : "CLUSTER .*"));
         boolean hasFunctions = !movesSlot(settings);
         if (!hasFunctions) commands.removeIf(command -> command.startsWith("FUNCTION"));
         Collections.shuffle(commands, random);
@@ -126,14 +129,18 @@ record WriteScenario(String version, List<String> settings, List<Write> writes) 
         return settings.stream().anyMatch(entry -> entry.contains("slots"));
     }
 
-    private static List<Write> schedule(List<String> commands, boolean hasFunctions, RandomGenerator random) {
+    private static List<Write> schedule(
+            List<String> commands, boolean hasFunctions, RandomGenerator random) {
         List<Write> writes = new ArrayList<>();
         writes.add(new Write(100, FIXTURE, false));
         if (hasFunctions) writes.add(new Write(200, LIBRARY, false));
         int millis = 530;
         for (String command : commands.subList(0, WRITE_COUNT)) {
             int next = millis + 100 * random.nextInt(1, 14);
-            boolean isTransaction = millis < TRANSACTION_MILLIS && next > TRANSACTION_MILLIS && random.nextBoolean();
+            boolean isTransaction =
+                    millis < TRANSACTION_MILLIS
+                            && next > TRANSACTION_MILLIS
+                            && random.nextBoolean();
             millis = isTransaction ? TRANSACTION_MILLIS + 30 : next;
             writes.add(new Write(millis, wrap(command, hasFunctions, random), isTransaction));
         }
@@ -141,7 +148,8 @@ record WriteScenario(String version, List<String> settings, List<Write> writes) 
     }
 
     private static String wrap(String command, boolean hasFunctions, RandomGenerator random) {
-        if (command.matches("(EVAL|FUNCTION|CLUSTER|PFDEBUG) .*") || random.nextInt(3) > 0) return command;
+        if (command.matches("(EVAL|FUNCTION|CLUSTER|PFDEBUG) .*") || random.nextInt(3) > 0)
+            return command;
         return hasFunctions && random.nextBoolean()
                 ? "FCALL run 1 {b} " + command
                 : "EVAL \"return redis.call(unpack(ARGV))\" 1 {b} " + command;
@@ -178,7 +186,9 @@ record WriteScenario(String version, List<String> settings, List<Write> writes) 
     private static String formatTransaction(Write write) {
         List<String> steps = new ArrayList<>(List.of("{ wait = %dms }".formatted(write.millis)));
         for (String command : List.of("MULTI", write.command, "EXEC"))
-            steps.add("{ send = 7000, command = %s, pending = yes, client = one }".formatted(JSONObject.quote(command)));
+            steps.add(
+                    "{ send = 7000, command = %s, pending = yes, client = one }"
+                            .formatted(JSONObject.quote(command)));
         steps.add("{ wait = %dms }".formatted(READ_MILLIS + 200 - write.millis));
         return "steps = " + steps;
     }

@@ -147,7 +147,6 @@ class SweepIT {
 
         assertThat(second.when()).isEqualTo(first.when());
         assertThat(second.target()).isEqualTo(first.target());
-        
     }
 
     @Test

@@ -1,6 +1,5 @@
 package hearsay.simulations.console;
 
-import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -75,8 +74,7 @@ public final class OwnedFiles {
     /// other files of the previous result are deleted.
     public void write(Collection<String> names, FileException.Writing action) throws IOException {
         Optional<String> conflict = findConflict(names);
-        if (conflict.isPresent())
-            throw CommandFailedException.usage(conflict.get());
+        if (conflict.isPresent()) throw CommandFailedException.usage(conflict.get());
         Map<String, String> checksums = deleteAllExcept(names);
         for (String name : names) checksums.put(name, UNFINISHED);
         writeList(checksums);

@@ -170,7 +170,9 @@ public final class ExplainCommand implements Callable<Integer> {
             else collector.read(file, TextFileReader.open(Path.of(file)));
         Logs logs = collector.finish();
         if (logs.nodes().isEmpty())
-            throw new CommandFailedException(CommandFailedException.INVALID_FILE, String.join("\n", logs.remarks())
+            throw new CommandFailedException(
+                    CommandFailedException.INVALID_FILE,
+                    String.join("\n", logs.remarks())
                             + "\nNo log was found. A line looks like this: 4711:M 20 Nov 2026 12:00:00.123 * Ready to accept connections"
                             + "\nFor a node list, a configuration or a manifest, use %s review."
                                     .formatted(ProgramName.NAME));

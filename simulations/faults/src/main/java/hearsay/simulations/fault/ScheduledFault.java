@@ -9,7 +9,12 @@ import java.util.Optional;
 /// @param duration time until the fault is reverted as described in [Fault]; empty if it is
 ///   permanent
 /// @param isOptional whether a run counts although the fault has no effect
-public record ScheduledFault(When when, Fault fault, TargetSelector target, Optional<Duration> duration, boolean isOptional) {
+public record ScheduledFault(
+        When when,
+        Fault fault,
+        TargetSelector target,
+        Optional<Duration> duration,
+        boolean isOptional) {
 
     public ScheduledFault {
         Objects.requireNonNull(when);
@@ -22,7 +27,8 @@ public record ScheduledFault(When when, Fault fault, TargetSelector target, Opti
         }
     }
 
-    public ScheduledFault(When when, Fault fault, TargetSelector target, Optional<Duration> duration) {
+    public ScheduledFault(
+            When when, Fault fault, TargetSelector target, Optional<Duration> duration) {
         this(when, fault, target, duration, /* isOptional= */ false);
     }
 

@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import org.jspecify.annotations.Nullable;
@@ -108,7 +107,8 @@ public final class FaultScheduler {
     private RandomGenerator randomFor(ScheduledFault scheduled, long runSeed) {
         String kind = scheduled.fault().getClass().getSimpleName();
         int key = (kind + occurrences.merge(kind, 1, Integer::sum)).hashCode();
-        return RandomGeneratorFactory.of("L64X128MixRandom").create(new SplittableRandom(runSeed).nextLong() + key);
+        return RandomGeneratorFactory.of("L64X128MixRandom")
+                .create(new SplittableRandom(runSeed).nextLong() + key);
     }
 
     /// Lets no further scheduled fault begin, although the scenario's time goes on.

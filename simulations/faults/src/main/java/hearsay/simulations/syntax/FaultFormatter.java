@@ -30,7 +30,9 @@ public final class FaultFormatter {
                 + formatWhen(scheduled)
                 + ", "
                 + formatFault(scheduled.fault(), scheduled.target())
-                + durationText + (scheduled.isOptional() ? ", optional = yes" : "") + " }";
+                + durationText
+                + (scheduled.isOptional() ? ", optional = yes" : "")
+                + " }";
     }
 
     /// Returns a short form for messages: time, fault and target.

@@ -11,7 +11,6 @@ import com.typesafe.config.ConfigIncluderURL;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOriginFactory;
 import com.typesafe.config.ConfigParseOptions;
-import hearsay.simulations.text.ControlCharacters;
 import hearsay.simulations.text.InputException;
 import hearsay.simulations.text.TextFileReader;
 import java.io.File;
@@ -19,7 +18,6 @@ import java.net.URI;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
@@ -50,7 +48,7 @@ public final class HoconReader {
 
     private final Consumer<Path> fileCheck;
     private final BiConsumer<String, String> lint;
-    
+
     private int includeCount;
 
     /// @param fileCheck is called before an included file is read, and throws
@@ -80,8 +78,6 @@ public final class HoconReader {
     public Config parse(String text, String file) {
         return ConfigFactory.parseString(text, new Includer(Kind.FILE, file, text, 0).options());
     }
-
-    
 
     private enum Kind {
         INLINE,
@@ -128,10 +124,7 @@ public final class HoconReader {
         public ConfigObject include(ConfigIncludeContext context, String name) {
             return attempt(
                     name,
-                    () ->
-                            URL_SCHEME.matcher(name).lookingAt()
-                                    ? readUrl(name)
-                                    : readSibling(name));
+                    () -> URL_SCHEME.matcher(name).lookingAt() ? readUrl(name) : readSibling(name));
         }
 
         @Override
@@ -169,8 +162,7 @@ public final class HoconReader {
 
         private ConfigObject readSibling(String name) {
             Path sibling = Path.of(source).resolveSibling(name);
-            if (kind == Kind.RESOURCE)
-                return readResource(sibling.toString(), NOT_ON_CLASS_PATH);
+            if (kind == Kind.RESOURCE) return readResource(sibling.toString(), NOT_ON_CLASS_PATH);
             List<Path> files = find(sibling);
             return files.isEmpty()
                     ? readResource(name, "there is no file " + sibling)
@@ -194,11 +186,12 @@ public final class HoconReader {
             if (files.isEmpty() && kind != Kind.RESOURCE)
                 files = find(Path.of(source).resolveSibling(path));
             if (files.isEmpty()) throw missing("there is no such file");
- return readAll(files, Kind.UNLINTED_FILE);
+            return readAll(files, Kind.UNLINTED_FILE);
         }
 
         private static IllegalArgumentException missing(String reason) {
-            return new IllegalArgumentException(reason + "; correct the name, or remove the include");
+            return new IllegalArgumentException(
+                    reason + "; correct the name, or remove the include");
         }
 
         private ConfigObject readResource(String name, String reasonIfMissing) {

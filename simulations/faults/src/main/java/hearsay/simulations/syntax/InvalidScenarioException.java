@@ -7,8 +7,6 @@ import java.util.stream.Collectors;
 /// Thrown for an invalid scenario. Carries all problems that were found.
 public final class InvalidScenarioException extends RuntimeException {
 
-    
-
     private static final long serialVersionUID = 1L;
 
     /// A single problem in a scenario.

@@ -76,7 +76,7 @@ public final class CommandLines {
 
     private static void addCommonOptions(CommandLine commandLine) {
         CommandSpec command = commandLine.getCommandSpec().versionProvider(new VersionProvider());
- command.exitCodeOnExecutionException(CommandFailedException.INTERNAL_ERROR);
+        command.exitCodeOnExecutionException(CommandFailedException.INTERNAL_ERROR);
         // In a subcommand's help, --version means the version of Redis.
         OptionSpec version = command.findOption("--version");
         if (command.parent() != null && version != null && version.versionHelp())
@@ -246,10 +246,16 @@ public final class CommandLines {
     private static Optional<CommandFailedException> asFailure(Exception e) {
         String message = String.valueOf(e.getMessage());
         if (e instanceof CommandFailedException failure) return Optional.of(failure);
-        if (e instanceof InputException) return Optional.of(new CommandFailedException(CommandFailedException.INVALID_FILE, message));
+        if (e instanceof InputException)
+            return Optional.of(
+                    new CommandFailedException(CommandFailedException.INVALID_FILE, message));
         if (e instanceof InvalidScenarioException invalid)
             return Optional.of(
-                    new CommandFailedException(invalid.isAboutOptions() ? CommandFailedException.USAGE : CommandFailedException.INVALID_FILE, invalid.text()));
+                    new CommandFailedException(
+                            invalid.isAboutOptions()
+                                    ? CommandFailedException.USAGE
+                                    : CommandFailedException.INVALID_FILE,
+                            invalid.text()));
         if (e instanceof SimulationBlockedException || e instanceof ServerException)
             return Optional.of(
                     new CommandFailedException(CommandFailedException.INVALID_FILE, message));

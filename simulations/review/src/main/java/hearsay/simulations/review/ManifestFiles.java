@@ -49,7 +49,8 @@ final class ManifestFiles {
             put(file.toString(), text);
         }
         if (!hasManifest)
-            throw new CommandFailedException(CommandFailedException.INVALID_FILE, 
+            throw new CommandFailedException(
+                    CommandFailedException.INVALID_FILE,
                     "The directory %s has no .yaml, .yml or .json file with apiVersion. Name the directory of the manifests."
                             .formatted(name));
     }
@@ -67,7 +68,8 @@ final class ManifestFiles {
     private void count(String text) {
         length += text.length();
         if (length > (long) MAX_MEGABYTES << 20)
-            throw new CommandFailedException(CommandFailedException.INVALID_FILE, 
+            throw new CommandFailedException(
+                    CommandFailedException.INVALID_FILE,
                     "The manifests have more than %s MB. Provide those of one installation."
                             .formatted(MAX_MEGABYTES));
     }
@@ -86,12 +88,14 @@ final class ManifestFiles {
                             .sorted()
                             .toList();
             if (all.size() > MAX_ENTRIES || files.size() > MAX_FILES)
-                throw new CommandFailedException(CommandFailedException.INVALID_FILE, 
+                throw new CommandFailedException(
+                        CommandFailedException.INVALID_FILE,
                         "The directory %s has more than %s manifests or %s entries. Name that of one installation."
                                 .formatted(directory, MAX_FILES, MAX_ENTRIES));
             return files;
         } catch (IOException | UncheckedIOException e) {
-            throw new CommandFailedException(CommandFailedException.INVALID_FILE, 
+            throw new CommandFailedException(
+                    CommandFailedException.INVALID_FILE,
                     "Cannot read the directory %s: %s".formatted(directory, e.getMessage()));
         }
     }

@@ -54,7 +54,6 @@ import picocli.CommandLine.Spec;
         name = "review",
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        
         header = "Finds the failures that would stop your cluster or Sentinel group.",
         description = {
             "Without FILE, it asks the running servers, with commands that only read. That also shows disconnected replicas and settings, which most files do not. Failures are simulated on a copy in virtual time.",

@@ -162,7 +162,9 @@ class ReviewCommandIT {
     void ok_to_stop_says_yes_if_the_text_shows_the_links_that_remain() throws IOException {
         String link = "10.2.0.1:7001> INFO replication\nrole:slave\nmaster_link_status:up\n";
 
-        assertThat(review(readSample(TWO_MASTERS_ON_ONE_HOST) + link, "--ok-to-stop=10.2.0.2").out())
+        assertThat(
+                        review(readSample(TWO_MASTERS_ON_ONE_HOST) + link, "--ok-to-stop=10.2.0.2")
+                                .out())
                 .startsWith("Yes: no master with slots runs there");
     }
 

@@ -29,7 +29,7 @@ public final class RealProcessSupport {
                     "lasts",
                     "settles",
                     Schedule.ENDS_WHEN_HEALTHY,
-                    
+
                     // Real processes have the age that they have.
                     Schedule.AGE,
                     "seed",

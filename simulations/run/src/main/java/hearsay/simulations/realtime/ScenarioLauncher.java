@@ -5,7 +5,6 @@ import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.launch.LaunchPlan;
 import hearsay.simulations.packets.NetworkPrivileges;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.world.SentinelPlan;
 import hearsay.simulations.world.WorldPlan;
 import java.io.IOException;

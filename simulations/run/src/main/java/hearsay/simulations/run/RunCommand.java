@@ -1,12 +1,12 @@
 package hearsay.simulations.run;
 
-import hearsay.simulations.answer.Outcome;
 import static hearsay.simulations.run.option.NumberOption.AT_ONCE;
 import static hearsay.simulations.run.option.NumberOption.PORT;
 import static hearsay.simulations.run.option.NumberOption.RUNS;
 import static hearsay.simulations.run.option.NumberOption.SEEDS;
 import static hearsay.simulations.run.option.NumberOption.TIMEOUT;
 
+import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.console.CommandFailedException;
@@ -67,7 +67,6 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "run",
         sortOptions = false,
-        
         customSynopsis = {
             "${ROOT-COMMAND-NAME} run SCENARIO [--on jvms|redis-server|network|virtual,...] [--runs N] [--set NAME=VALUE]... [...]",
             "${ROOT-COMMAND-NAME} run SCENARIO --version VERSION,VERSION... [--runs N] [--set NAME=VALUE]... [...]"
@@ -100,8 +99,6 @@ import picocli.CommandLine.Spec;
             "  ${ROOT-COMMAND-NAME} run kill-master --on virtual,redis-server --runs 3 --seeds 100"
         })
 public final class RunCommand implements Callable<Integer> {
-
-    
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -464,7 +461,9 @@ public final class RunCommand implements Callable<Integer> {
     private int runVirtual(String name, Scenario loaded) {
         List<String> arguments = new ArrayList<>();
         arguments.add(name);
-        boolean choosesSeeds = Stream.of("--seed", "--seeds", "--runs").anyMatch(spec.commandLine().getParseResult()::hasMatchedOption);
+        boolean choosesSeeds =
+                Stream.of("--seed", "--seeds", "--runs")
+                        .anyMatch(spec.commandLine().getParseResult()::hasMatchedOption);
         SeedRange seeds = choosesSeeds ? seeds() : SeedRange.defaultFor(loaded);
         arguments.add("--seeds=" + seeds.from() + ".." + (seeds.from() + seeds.count() - 1));
         settings.forEach((key, value) -> {

@@ -232,7 +232,8 @@ public final class ScenarioExperiment {
         Verdict verdict = Verdict.of(result);
         var line =
                 new StringBuilder(
-                        verdict.outcome() == Outcome.UNDECIDED && verdict.hasGap() ? "undecided"
+                        verdict.outcome() == Outcome.UNDECIDED && verdict.hasGap()
+                                ? "undecided"
                                 : verdict.counts());
         for (Metric metric : result.metrics())
             if (metric.wasSeen() && PER_RUN_METRICS.contains(metric.id()))

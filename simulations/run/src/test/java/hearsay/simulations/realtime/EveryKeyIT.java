@@ -61,7 +61,6 @@ class EveryKeyIT {
                     "lasts",
                     "settles",
                     "ends-when-healthy",
-                    
                     "faults",
                     "steps",
                     "invariants",

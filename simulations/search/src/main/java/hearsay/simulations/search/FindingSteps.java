@@ -86,7 +86,8 @@ final class FindingSteps {
                             new When.At(Duration.ZERO),
                             fault.fault(),
                             fault.target(),
-                            fault.duration(), /* isOptional= */ true));
+                            fault.duration(),
+                            /* isOptional= */ true));
         var nodes = new NodeFilter(false, "", fault.target(), NodeFilter.Join.COMMA);
         return new Step.Send(nodes, order, Optional.of("*"), Duration.ZERO, "", false);
     }

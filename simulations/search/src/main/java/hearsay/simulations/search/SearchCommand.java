@@ -40,7 +40,6 @@ import picocli.CommandLine.Spec;
         name = "search",
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        
         header = "Searches for protocol bugs in a real server or in the model, in virtual time.",
         description = {
             "Generates clusters, Sentinel groups and plain replication with faults and operators' commands, and shrinks the runs that violate an invariant. Run it again with the same --out to resume.",

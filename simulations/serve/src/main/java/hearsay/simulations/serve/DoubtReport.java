@@ -69,7 +69,10 @@ final class DoubtReport {
                         .put("fault", fault == null ? null : fault.id())
                         .put("text", entry.doubt().text())
                         .put("name", kind.keyword())
-                        .put("hint", "If that is intended, add accept=%s to the query.".formatted(kind.keyword()));
+                        .put(
+                                "hint",
+                                "If that is intended, add accept=%s to the query."
+                                        .formatted(kind.keyword()));
         return fault == null ? json : json.put("followsLastCommand", fault.followsLastCommand());
     }
 

@@ -48,7 +48,8 @@ final class ScriptCountsIT {
 
             for (String key : List.of("sent", "loaded", "mixed", "queue:7", "function")) {
                 group.get("/executions?command=@write&key=" + key);
-                assertThat(group.get("/doubts").toString()).contains("on " + key + " may be too low");
+                assertThat(group.get("/doubts").toString())
+                        .contains("on " + key + " may be too low");
             }
         }
     }

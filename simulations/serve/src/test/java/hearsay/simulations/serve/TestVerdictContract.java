@@ -24,8 +24,8 @@ import redis.clients.jedis.Protocol;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisException;
 
-/// The verdict on 30 ordinary tests of failure handling, and on ten whose fault misses
-/// the application. Each heading names the public project whose tests gave the ideas; no code is
+/// The verdict on 30 ordinary tests of failure handling, and on ten whose fault misses the
+/// application. Each heading names the public project whose tests gave the ideas; no code is
 /// theirs.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)

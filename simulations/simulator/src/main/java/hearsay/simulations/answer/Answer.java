@@ -70,8 +70,14 @@ public record Answer(
                         .map(limit -> rowOf(limit, deciding.equals(Optional.of(limit))))
                         .toList();
         List<Harm> missedGoals = MissedGoals.of(scenario, rows);
- List<String> conclusion =
-                StudyConclusion.of(scenario, runs, rows).map(study -> study.describe("these settings", verdict.outcome(), !missedGoals.isEmpty())).orElse(List.of());
+        List<String> conclusion =
+                StudyConclusion.of(scenario, runs, rows)
+                        .map(study ->
+                                study.describe(
+                                        "these settings",
+                                        verdict.outcome(),
+                                        !missedGoals.isEmpty()))
+                        .orElse(List.of());
         TimelineText timeline =
                 runs.isEmpty() ? TimelineText.NONE : Courses.worstOf(runs).course().timeline();
         String heading =

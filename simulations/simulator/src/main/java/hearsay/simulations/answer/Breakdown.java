@@ -11,7 +11,8 @@ import java.util.OptionalInt;
 /// memory is [ImpliedLimit#MEMORY].
 public enum Breakdown {
     LOST_DATA_SET("a shard lost all its declared data", MetricId.EMPTIED_SHARDS),
-    EMPTIED_SHARD("a master restarted without its data, and emptied its shard", MetricId.LOST_WRITES),
+    EMPTIED_SHARD(
+            "a master restarted without its data, and emptied its shard", MetricId.LOST_WRITES),
     NO_RECOVERY("the service never recovers", MetricId.SHARDS_DOWN),
     SYNC_LOOP("a replica got into a full-sync loop", MetricId.FULL_SYNCS);
 
@@ -54,16 +55,27 @@ public enum Breakdown {
                 rows.stream()
                         .filter(row -> !row.hasGap() && row.breakdowns().contains(this))
                         .filter(row -> !hasUncertainKill(row))
-.filter(row -> this != NO_RECOVERY || !ImpliedLimit.CAPACITY.isExceededBy(row))
+                        .filter(row ->
+                                this != NO_RECOVERY || !ImpliedLimit.CAPACITY.isExceededBy(row))
                         .filter(row -> written.stream().noneMatch(limit -> isDecidedBy(limit, row)))
                         .toList();
         if (broken.isEmpty()) return Optional.empty();
         String where =
                 rows.size() == 1
                         ? ""
-                        : " in %s of %s runs; see seed %s".formatted(broken.size(), rows.size(), broken.getFirst().seed());
-        String detail = "%s%s; to allow that, set a limit on '%s'".formatted(clause, where, metric.name());
-        return Optional.of(new LimitResult(label(), "maximum", Outcome.VIOLATED, detail, Optional.empty(), OptionalInt.empty(), false));
+                        : " in %s of %s runs; see seed %s"
+                                .formatted(broken.size(), rows.size(), broken.getFirst().seed());
+        String detail =
+                "%s%s; to allow that, set a limit on '%s'".formatted(clause, where, metric.name());
+        return Optional.of(
+                new LimitResult(
+                        label(),
+                        "maximum",
+                        Outcome.VIOLATED,
+                        detail,
+                        Optional.empty(),
+                        OptionalInt.empty(),
+                        false));
     }
 
     /// A kill within the margin of the memory model may not happen, and nor may what follows it.
@@ -82,9 +94,16 @@ public enum Breakdown {
             return reading.low() > 0 && (isCeiling || this != SYNC_LOOP);
         return switch (this) {
             case LOST_DATA_SET -> false;
-            case EMPTIED_SHARD -> isCeiling && limit.metric().equals(MetricId.lostBy("crash")) && reading.low() > 0;
-            case NO_RECOVERY -> isCeiling && reading.isNever() && List.of(MetricId.OUTAGE, MetricId.FAILOVER).contains(limit.metric());
-            case SYNC_LOOP -> limit.metric().equals(MetricId.UNFINISHED_FULL_SYNCS) && reading.low() > 0;
+            case EMPTIED_SHARD ->
+                    isCeiling
+                            && limit.metric().equals(MetricId.lostBy("crash"))
+                            && reading.low() > 0;
+            case NO_RECOVERY ->
+                    isCeiling
+                            && reading.isNever()
+                            && List.of(MetricId.OUTAGE, MetricId.FAILOVER).contains(limit.metric());
+            case SYNC_LOOP ->
+                    limit.metric().equals(MetricId.UNFINISHED_FULL_SYNCS) && reading.low() > 0;
         };
     }
 }

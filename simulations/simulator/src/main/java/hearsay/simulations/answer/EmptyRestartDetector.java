@@ -1,7 +1,5 @@
 package hearsay.simulations.answer;
 
-import java.util.stream.IntStream;
-import java.util.Set;
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.LostWrites;
 import hearsay.simulations.check.Operation;
@@ -17,6 +15,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 /// Finds masters that lost their data in a crash and restarted before a replica took over. Their
 /// replicas then copy the empty data set.
@@ -53,18 +53,23 @@ final class EmptyRestartDetector {
         var entries = result.eventLog().entries();
         List<Restart> restarts =
                 findRestarts(entries, result.shards()).stream()
-                        .filter(restart -> !restart.wasFinalHealing && confirm(restart, entries).isPresent())
+                        .filter(restart ->
+                                !restart.wasFinalHealing && confirm(restart, entries).isPresent())
                         .toList();
         if (restarts.isEmpty()) return false;
         List<Operation> lost = LostWrites.of(result.history());
-        return restarts.stream().anyMatch(restart -> hasLost(restart, lost) && !keepsFirstWrite(restart, result.history(), lost));
+        return restarts.stream()
+                .anyMatch(restart ->
+                        hasLost(restart, lost)
+                                && !keepsFirstWrite(restart, result.history(), lost));
     }
 
     private static boolean keepsFirstWrite(Restart restart, History history, List<Operation> lost) {
         Set<Operation> lostWrites = Set.copyOf(lost); // never iterated
         return IntStream.range(0, history.size())
                 .mapToObj(history::get)
-                .filter(each -> each.isOk() && each.call().writes() && each.node().equals(restart.node))
+                .filter(each ->
+                        each.isOk() && each.call().writes() && each.node().equals(restart.node))
                 .filter(write -> write.completedNanos() <= restart.crashedNanos)
                 .findFirst()
                 .filter(lostWrites::contains)

@@ -1,6 +1,5 @@
 package hearsay.simulations.answer;
 
-import java.util.stream.Stream;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The first lines of an [Answer]: the verdict, its reason, and any [Harm].
 ///
@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
 public record Headline(Tone tone, String label, String reason) {
 
     /// @param missedGoals the harm that the goals of a study forbid
-    static Headline of(Verdict verdict, List<RunSummary> runs, List<RunRow> rows, List<Harm> missedGoals) {
+    static Headline of(
+            Verdict verdict, List<RunSummary> runs, List<RunRow> rows, List<Harm> missedGoals) {
         List<Harm> harms = new ArrayList<>(Harms.worstIn(runs));
         String harm = Harms.describe(runs);
         if (verdict.outcome() != Outcome.PASSED) {
@@ -34,13 +35,16 @@ public record Headline(Tone tone, String label, String reason) {
                     : failure;
         }
         harms.addAll(missedGoals);
-        harm = Harm.join(Stream.concat(Stream.of(harm), missedGoals.stream().map(Harm::clause)).filter(clause -> !clause.isEmpty()).toList());
+        harm =
+                Harm.join(
+                        Stream.concat(Stream.of(harm), missedGoals.stream().map(Harm::clause))
+                                .filter(clause -> !clause.isEmpty())
+                                .toList());
         Optional<String> passed = describePassed(verdict);
         String reason;
         if (passed.isPresent())
             reason = passed.get() + (harms.isEmpty() ? "" : ", but " + harm) + ".";
-        else if (harms.isEmpty())
-            reason = describeCourse(runs) + describeService(rows) + ".";
+        else if (harms.isEmpty()) reason = describeCourse(runs) + describeService(rows) + ".";
         else reason = harm + ". No limit is set, and no invariant forbids this.";
         return ofPass(
                 passed.isPresent(),
@@ -107,7 +111,8 @@ public record Headline(Tone tone, String label, String reason) {
 
     /// Returns the reason for an outcome other than [Outcome#PASSED].
     public static String explainFailure(Verdict verdict) {
-        if (verdict.outcome() == Outcome.UNDECIDED && verdict.hasGap()) return verdict.gaps().getFirst();
+        if (verdict.outcome() == Outcome.UNDECIDED && verdict.hasGap())
+            return verdict.gaps().getFirst();
         for (InvariantResult failure : verdict.failures())
             if (failure instanceof InvariantResult.Violated step
                     && step.invariant().equals(Invariants.STEPS)) return firstLineOf(step.text());
@@ -123,7 +128,9 @@ public record Headline(Tone tone, String label, String reason) {
     /// Returns the limit that the headline gives as its reason.
     static Optional<LimitResult> decidingLimit(Verdict verdict) {
         Outcome outcome = verdict.outcome();
-        if (outcome == Outcome.PASSED || !verdict.violated().isEmpty() || (outcome == Outcome.UNDECIDED && verdict.hasGap())) return Optional.empty();
+        if (outcome == Outcome.PASSED
+                || !verdict.violated().isEmpty()
+                || (outcome == Outcome.UNDECIDED && verdict.hasGap())) return Optional.empty();
         return verdict.limits().stream().filter(limit -> limit.outcome() == outcome).findFirst();
     }
 
@@ -137,7 +144,7 @@ public record Headline(Tone tone, String label, String reason) {
     /// Without a limit, the reader has to judge the figures.
     private static String describeService(List<RunRow> rows) {
         List<String> facts = new ArrayList<>();
-        
+
         worst(MetricId.OUTAGE, rows)
                 .filter(outage -> outage.value() * 1e6 >= Outage.MIN_OUTAGE_NANOS)
                 .ifPresent(outage ->
@@ -161,9 +168,7 @@ public record Headline(Tone tone, String label, String reason) {
     }
 
     private static Optional<Reading> worst(MetricId metric, List<RunRow> rows) {
-        return RunRow.worst(
-                metric,
-                rows.stream().filter(row -> !row.hasGap()).toList());
+        return RunRow.worst(metric, rows.stream().filter(row -> !row.hasGap()).toList());
     }
 
     private static String firstLineOf(String text) {

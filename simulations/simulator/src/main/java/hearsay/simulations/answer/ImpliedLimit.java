@@ -51,9 +51,7 @@ public enum ImpliedLimit {
         if (result.outcome() == Outcome.PASSED
                 && criteria.confidence().isPresent()
                 && !criteria.isReplay()) {
-            result =
-                    LimitCheck.of(
-                            asPercentile(limit, criteria), criteria, runs, runs.size());
+            result = LimitCheck.of(asPercentile(limit, criteria), criteria, runs, runs.size());
             if (result.seedsNeeded().isPresent())
                 detail +=
                         "; %s %% confidence needs at least %s seeds"
@@ -74,7 +72,8 @@ public enum ImpliedLimit {
 
     boolean isExceededBy(RunRow run) {
         Limit limit = Limit.parse(text);
-        return appliesTo(run) && limit.bound().judge(run.reading(limit.metric())) == Judgement.FAILS;
+        return appliesTo(run)
+                && limit.bound().judge(run.reading(limit.metric())) == Judgement.FAILS;
     }
 
     private boolean appliesTo(RunRow run) {
@@ -87,7 +86,13 @@ public enum ImpliedLimit {
     /// A kill or a collapse counts, whatever else the run has failed to try.
     private static RunRow withoutGap(RunRow run) {
         return new RunRow(
-                run.seed(), run.outcome(), /* hasGap= */ false, run.readings(), run.incomplete(), run.recovery(), run.breakdowns());
+                run.seed(),
+                run.outcome(),
+                /* hasGap= */ false,
+                run.readings(),
+                run.incomplete(),
+                run.recovery(),
+                run.breakdowns());
     }
 
     /// A scenario may allow the kills that it has, or demand a collapse.

@@ -3,8 +3,6 @@ package hearsay.simulations.answer;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Unit;
-import hearsay.simulations.doubt.Doubt;
-import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Judgement;
 import hearsay.simulations.limit.Limit;
@@ -29,18 +27,15 @@ final class LimitCheck {
     /// The runs that needed what the metric times.
     private final List<Run> runs;
 
-    
     private final List<String> details = new ArrayList<>();
     private Optional<LimitResult.Evidence> evidence = Optional.empty();
     private boolean isVacuous;
     private OptionalInt seedsNeeded = OptionalInt.empty();
-    
 
-    private LimitCheck(
-            Limit limit, Criteria criteria, List<RunRow> rows) {
+    private LimitCheck(Limit limit, Criteria criteria, List<RunRow> rows) {
         this.limit = limit;
         this.criteria = criteria;
-        
+
         all = new ArrayList<>();
         for (RunRow row : rows) {
             Reading reading = row.reading(limit.metric());
@@ -50,12 +45,8 @@ final class LimitCheck {
     }
 
     /// @param plannedCount the number of runs that should have been made
-    
-    static LimitResult of(
-            Limit limit,
-            Criteria criteria,
-            List<RunRow> runs,
-            int plannedCount) {
+
+    static LimitResult of(Limit limit, Criteria criteria, List<RunRow> runs, int plannedCount) {
         var check = new LimitCheck(limit, criteria, runs);
         Outcome outcome = check.judge(plannedCount);
         return new LimitResult(
@@ -65,7 +56,6 @@ final class LimitCheck {
                 String.join("; ", check.details),
                 check.evidence,
                 check.seedsNeeded,
-                
                 check.isVacuous);
     }
 

@@ -4,10 +4,8 @@ import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.limit.Share;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.Stream;
 
 /// The result of one limit on the runs of a scenario.
 ///
@@ -24,7 +22,6 @@ public record LimitResult(
         String detail,
         Optional<Evidence> evidence,
         OptionalInt seedsNeeded,
-        
         boolean isVacuous) {
 
     /// @param value of the statistic; infinite for a recovery that never came
@@ -41,13 +38,7 @@ public record LimitResult(
 
     LimitResult asMet() {
         return new LimitResult(
-                limit,
-                statistic,
-                Outcome.PASSED,
-                detail,
-                evidence,
-                seedsNeeded,
-                isVacuous);
+                limit, statistic, Outcome.PASSED, detail, evidence, seedsNeeded, isVacuous);
     }
 
     /// @param objection a clause on what other runs have shown
@@ -76,7 +67,9 @@ public record LimitResult(
     /// Returns the reason why the limit is undecided, if it is.
     Optional<Doubt> doubt() {
         if (outcome != Outcome.UNDECIDED) return Optional.empty();
-        return Optional.of(Kind.UNDECIDED_LIMIT.about(limit, "The limit '%s' is undecided (%s).".formatted(limit, detail)));
+        return Optional.of(
+                Kind.UNDECIDED_LIMIT.about(
+                        limit, "The limit '%s' is undecided (%s).".formatted(limit, detail)));
     }
 
     /// Returns why this limit fails the runs, as the reason of a [Headline].
@@ -117,7 +110,7 @@ public record LimitResult(
                         .put("maxShareBeyond", shown.maxShare)
                         .put("confidence", shown.confidence));
         seedsNeeded.ifPresent(count -> json.put("seedsNeeded", count));
-        
+
         return json;
     }
 }

@@ -12,8 +12,14 @@ public final class MissedGoals {
     public static List<Harm> of(Scenario scenario, List<RunRow> rows) {
         return Study.of(scenario).stream()
                 .flatMap(study -> study.unlimitedGoals(scenario).stream())
-                .filter(goal -> LimitCheck.of(goal, Criteria.NONE, rows, rows.size()).outcome() == Outcome.VIOLATED)
-                .map(goal -> new Harm(Harm.Kind.OTHER, "the study's goal '%s' is missed".formatted(goal.text()), 0))
+                .filter(goal ->
+                        LimitCheck.of(goal, Criteria.NONE, rows, rows.size()).outcome()
+                                == Outcome.VIOLATED)
+                .map(goal ->
+                        new Harm(
+                                Harm.Kind.OTHER,
+                                "the study's goal '%s' is missed".formatted(goal.text()),
+                                0))
                 .toList();
     }
 }

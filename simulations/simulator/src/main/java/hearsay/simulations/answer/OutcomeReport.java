@@ -299,8 +299,7 @@ public final class OutcomeReport {
             RunSummary worst = worst(failing, run -> run.failedOperations().count());
             String seed = all.size() == 1 ? "" : "At worst, with seed %s, ".formatted(worst.seed());
             addSentence(seed + worst.failedOperations().describe() + ".");
-        } else if (!writing.isEmpty()
-                && rows.stream().allMatch(OutcomeReport::hasServedAll))
+        } else if (!writing.isEmpty() && rows.stream().allMatch(OutcomeReport::hasServedAll))
             addSentence(
                     "No request fails, and the slowest write takes %s."
                             .formatted(describe(writing, RunSummary::slowestWriteNanos)));
@@ -423,7 +422,10 @@ public final class OutcomeReport {
 
     private String describeUndone(OtherWrites.Lost write, RunSummary run) {
         return "%sthe %s on %s was undone."
-                .formatted(all.size() == 1 ? "" : "With seed %s, ".formatted(run.seed()), write.command(), write.node());
+                .formatted(
+                        all.size() == 1 ? "" : "With seed %s, ".formatted(run.seed()),
+                        write.command(),
+                        write.node());
     }
 
     /// Says why a run that has found no loss gives no all-clear.
@@ -439,7 +441,9 @@ public final class OutcomeReport {
                         addSentence(
                                 "No write is known to be lost, but %s may be: %s."
                                         .formatted(
-                                                Double.isInfinite(lost.high()) ? "some" : "up to " + Unit.COUNT.format(lost.high()),
+                                                Double.isInfinite(lost.high())
+                                                        ? "some"
+                                                        : "up to " + Unit.COUNT.format(lost.high()),
                                                 lost.why())));
     }
 

@@ -16,11 +16,13 @@ import java.util.Optional;
 /// @param recovery empty in a world without a capacity
 public record RunRow(
         long seed,
-        Outcome outcome, boolean hasGap, Readings readings,
+        Outcome outcome,
+        boolean hasGap,
+        Readings readings,
         Optional<OperationResult> incomplete,
-        Optional<RecoverySummary> recovery, List<Breakdown> breakdowns) {
+        Optional<RecoverySummary> recovery,
+        List<Breakdown> breakdowns) {
 
-    
     public Reading reading(MetricId metric) {
         return hasGap ? Reading.unmeasured() : readings.of(metric);
     }

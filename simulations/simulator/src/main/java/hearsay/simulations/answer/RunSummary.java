@@ -1,10 +1,10 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Evidence;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.OtherWrites;
+import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Readings;
 import hearsay.simulations.recovery.LoadReport;
 import hearsay.simulations.recovery.RecoverySummary;
@@ -53,7 +53,9 @@ public record RunSummary(
         String clientLoad,
         Optional<MissedFailover> missedFailover,
         Optional<StaleMaster> staleMaster,
-        List<EmptyRestartDetector.EmptyRestart> emptyRestarts, boolean hasEmptiedShard, List<String> remedies,
+        List<EmptyRestartDetector.EmptyRestart> emptyRestarts,
+        boolean hasEmptiedShard,
+        List<String> remedies,
         Verdict verdict,
         List<String> alarms,
         boolean lacksFailover,
@@ -97,7 +99,16 @@ public record RunSummary(
     private Reading readUnreported(MetricId metric) {
         if (!metric.equals(MetricId.SHARDS_DOWN) || !evidence.contains(Evidence.REQUESTS))
             return verdict.breaches(metric);
-        return Reading.exact(verdict.endsInOutage() ? Math.max(1, outages.stream().filter(Outage::isOngoing).map(Outage::shard).distinct().count()) : 0);
+        return Reading.exact(
+                verdict.endsInOutage()
+                        ? Math.max(
+                                1,
+                                outages.stream()
+                                        .filter(Outage::isOngoing)
+                                        .map(Outage::shard)
+                                        .distinct()
+                                        .count())
+                        : 0);
     }
 
     public List<Breakdown> breakdowns() {
@@ -107,7 +118,12 @@ public record RunSummary(
     RunRow toRow(List<Metric> metrics) {
         return new RunRow(
                 seed,
-                verdict.outcome(), verdict.hasGap(), readings(metrics), verdict.incompleteOperation(), recovery, breakdowns());
+                verdict.outcome(),
+                verdict.hasGap(),
+                readings(metrics),
+                verdict.incompleteOperation(),
+                recovery,
+                breakdowns());
     }
 
     public static RunSummary of(RunResult result) {
@@ -149,7 +165,9 @@ public record RunSummary(
                 ClientLoad.of(result),
                 missedFailover,
                 staleMaster,
-                emptyRestarts, EmptyRestartDetector.hasEmptiedShard(result), ideas,
+                emptyRestarts,
+                EmptyRestartDetector.hasEmptiedShard(result),
+                ideas,
                 Verdict.of(
                         result,
                         RunDoubts.of(result),

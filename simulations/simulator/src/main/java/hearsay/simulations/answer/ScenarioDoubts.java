@@ -1,21 +1,16 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.syntax.FaultFormatter;
-import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.check.Evidence;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
-import hearsay.simulations.check.MetricId;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
-import hearsay.simulations.doubt.Doubt.Level;
 import hearsay.simulations.doubt.Doubts;
-import hearsay.simulations.limit.Criteria;
-import hearsay.simulations.limit.Limit;
+import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.scenario.FaultResult;
 import hearsay.simulations.scenario.OperationResult;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.Study;
+import hearsay.simulations.syntax.FaultFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -38,14 +33,12 @@ final class ScenarioDoubts {
     }
 
     /// @param all the combined runs with the results of their limits
-    static List<Doubt> of(
-            Scenario scenario,
-            List<Verdict> runs,
-            int plannedCount,
-            Verdict all) {
+    static List<Doubt> of(Scenario scenario, List<Verdict> runs, int plannedCount, Verdict all) {
         var found = new ScenarioDoubts(scenario, runs, all);
         if (runs.size() < plannedCount)
-            found.doubts.add(Kind.NO_RESULT.of("Only %s of %s runs were made.".formatted(runs.size(), plannedCount)));
+            found.doubts.add(
+                    Kind.NO_RESULT.of(
+                            "Only %s of %s runs were made.".formatted(runs.size(), plannedCount)));
         found.addUndecidedChecks();
         all.limits().forEach(limit -> limit.doubt().ifPresent(found.doubts::add));
         found.addMissedFaults(Verdict.ofAll(runs.stream().filter(run -> !run.hasGap()).toList()));
@@ -85,12 +78,17 @@ final class ScenarioDoubts {
                         || scenario.criteria().limits().stream()
                                 .anyMatch(limit -> limit.metric().needs() != Evidence.REQUESTS);
         if (asksAboutData || scenario.hasSteps()) return;
-        List<String> optional = scenario.faults().stream().filter(ScheduledFault::isOptional).map(FaultFormatter::summary).toList();
+        List<String> optional =
+                scenario.faults().stream()
+                        .filter(ScheduledFault::isOptional)
+                        .map(FaultFormatter::summary)
+                        .toList();
         doubts.replaceAll(doubt ->
                 doubt.kind() == Kind.UNOBSERVED_FAULT && !optional.contains(doubt.subject())
                         ? Kind.MISSING_LOAD.about(
                                 doubt.subject(),
-                                doubt.text() + " Let the workloads run for longer. If only the data matters, add the limit \"lost writes = 0\".")
+                                doubt.text()
+                                        + " Let the workloads run for longer. If only the data matters, add the limit \"lost writes = 0\".")
                         : doubt);
     }
 

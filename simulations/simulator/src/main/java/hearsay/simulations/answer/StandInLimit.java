@@ -8,7 +8,6 @@ import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.world.NodeOverrides;
 import hearsay.simulations.world.Origin;
 import hearsay.simulations.world.WorldPlan;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -56,12 +55,6 @@ final class StandInLimit {
 
     private static LimitResult result(Outcome outcome, String detail) {
         return new LimitResult(
-                LABEL,
-                "maximum",
-                outcome,
-                detail,
-                Optional.empty(),
-                OptionalInt.empty(),
-                false);
+                LABEL, "maximum", outcome, detail, Optional.empty(), OptionalInt.empty(), false);
     }
 }

@@ -12,7 +12,6 @@ import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.doubt.Doubt.Level;
 import hearsay.simulations.doubt.Doubts;
 import hearsay.simulations.doubt.Settlement;
-
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.scenario.FaultResult;
@@ -42,8 +41,8 @@ import java.util.stream.Stream;
 /// @param endsInOutage whether a shard still refused writes when the clients stopped
 /// @param limits the result of each limit; none in the verdict on one run among several
 /// @param doubts all reasons why the answer may mean less than it seems to, the most serious first
-/// @param rejected the doubts that strict mode rejects; none in the verdict on one run
-///   among several
+/// @param rejected the doubts that strict mode rejects; none in the verdict on one run among
+///   several
 public record Verdict(
         List<InvariantResult> failures,
         Map<String, Long> held,
@@ -88,7 +87,8 @@ public record Verdict(
             int plannedCount,
             Scenario scenario,
             Settlement settlement) {
-        Verdict all = ofAll(runs).with(List.of(), checkLimits(scenario, rows, plannedCount, settlement));
+        Verdict all =
+                ofAll(runs).with(List.of(), checkLimits(scenario, rows, plannedCount, settlement));
         return all.withDoubts(
                 settlement.applyTo(ScenarioDoubts.of(scenario, runs, plannedCount, all)),
                 scenario.criteria());
@@ -103,8 +103,7 @@ public record Verdict(
 
     /// Combines variants among which the user chooses. The limits are those of the best one, and
     /// any other problem counts in all, except an operation that a rejected variant could not
-    /// complete. A warning cannot change the choice if only variants that
-    /// fail anyway have it.
+    /// complete. A warning cannot change the choice if only variants that fail anyway have it.
     public static Verdict ofChoice(List<Verdict> variants) {
         Verdict best = Collections.min(variants, Comparator.comparing(Verdict::outcome));
         Verdict all = ofAll(variants);
@@ -113,7 +112,9 @@ public record Verdict(
             if (variant.outcome() != Outcome.VIOLATED || best.outcome() != Outcome.PASSED)
                 moot.removeAll(variant.doubts);
         if (best.outcome() == Outcome.PASSED && !best.limits.isEmpty())
-            all.doubts.stream().filter(doubt -> doubt.kind() == Kind.INCOMPLETE_OPERATION).forEach(moot::add);
+            all.doubts.stream()
+                    .filter(doubt -> doubt.kind() == Kind.INCOMPLETE_OPERATION)
+                    .forEach(moot::add);
         return all.with(all.doubts, best.limits).without(moot);
     }
 
@@ -168,11 +169,7 @@ public record Verdict(
         List<LimitResult> results = new ArrayList<>();
         for (Limit limit : criteria.limits()) {
             var result =
-                    LimitCheck.of(
-                            limit,
-                            Study.criteriaFor(limit, scenario),
-                            rows,
-                            plannedCount);
+                    LimitCheck.of(limit, Study.criteriaFor(limit, scenario), rows, plannedCount);
             boolean isLeftToCampaign =
                     criteria.isReplay()
                             && limit.allowedShare().isPresent()
@@ -286,8 +283,13 @@ public record Verdict(
     public Outcome outcome() {
         if (!violated().isEmpty() || hasLimit(Outcome.VIOLATED)) return Outcome.VIOLATED;
         // In a sweep, the limit of another setting may be undecided.
-        boolean lacksEvidence = doubts(Level.UNDECIDED).stream().anyMatch(doubt -> doubt.kind() != Kind.UNDECIDED_LIMIT);
-        return lacksEvidence || !failures.isEmpty() || !rejected.isEmpty() || hasLimit(Outcome.UNDECIDED)
+        boolean lacksEvidence =
+                doubts(Level.UNDECIDED).stream()
+                        .anyMatch(doubt -> doubt.kind() != Kind.UNDECIDED_LIMIT);
+        return lacksEvidence
+                        || !failures.isEmpty()
+                        || !rejected.isEmpty()
+                        || hasLimit(Outcome.UNDECIDED)
                 ? Outcome.UNDECIDED
                 : Outcome.PASSED;
     }
@@ -317,7 +319,8 @@ public record Verdict(
 
     /// Returns the reasons for an undecided verdict, the most serious first.
     public List<String> whyUndecided() {
-        return Doubts.texts(Stream.concat(doubts(Level.UNDECIDED).stream(), rejected.stream()).toList());
+        return Doubts.texts(
+                Stream.concat(doubts(Level.UNDECIDED).stream(), rejected.stream()).toList());
     }
 
     public boolean has(Kind kind) {
@@ -425,7 +428,9 @@ public record Verdict(
         var json =
                 new JsonObject()
                         .put("outcome", outcome().label())
-                        .put("undecidedBecause", outcome() == Outcome.UNDECIDED ? whyUndecided() : List.of())
+                        .put(
+                                "undecidedBecause",
+                                outcome() == Outcome.UNDECIDED ? whyUndecided() : List.of())
                         .put("violated", violated())
                         .put("undecided", undecided())
                         .put("held", held)

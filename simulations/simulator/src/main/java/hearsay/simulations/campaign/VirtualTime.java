@@ -63,8 +63,7 @@ public final class VirtualTime {
         checkSeeds(scenario, seeds, Objects.requireNonNull(assertion));
     }
 
-    /// @param cause what the assertion threw; null if an invariant failed, or the run is
-    ///   undecided
+    /// @param cause what the assertion threw; null if an invariant failed, or the run is undecided
     private record Failure(RunResult result, @Nullable Throwable cause) {}
 
     private static void checkSeeds(
@@ -80,7 +79,7 @@ public final class VirtualTime {
                             RunResult run = ScenarioRun.of(parsed.withoutCriteria(), seed);
                             SeedResult summary = SeedResult.of(run);
                             findFailure(run, summary.verdict().outcome(), assertion)
-                                        .ifPresent(failure -> failures.put(seed, failure));
+                                    .ifPresent(failure -> failures.put(seed, failure));
                             return summary;
                         });
         VariantResults results =

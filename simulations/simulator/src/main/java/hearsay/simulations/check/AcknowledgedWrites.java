@@ -124,7 +124,9 @@ final class AcknowledgedWrites extends InvariantCheck {
     /// replication and persistence work, so they cannot violate the invariant.
     private void countOtherWrites(OtherWrites writes, LossMetrics losses, Incidents incidents) {
         losses.addAcknowledged(writes.acknowledgedCount());
-        losses.addPossible(writes.undecidedCount(), "some writes have no master at the end, or were not replicated");
+        losses.addPossible(
+                writes.undecidedCount(),
+                "some writes have no master at the end, or were not replicated");
         losses.addPossiblyStale(writes.undecidedCount());
         for (var lost : writes.lost()) {
             losses.addLost(/* isConfirmed= */ false);
@@ -148,14 +150,17 @@ final class AcknowledgedWrites extends InvariantCheck {
             count++;
             if (incidents.hasOrderedRoles()
                     || incidents.firstChangeSince(command.nanos() - MAX_REPLY_NANOS) != null
-                    || custody.findSuccession(writeAt(command.node(), "", command.nanos()), incidents) != null)
-                atRiskCount++;
+                    || custody.findSuccession(
+                                    writeAt(command.node(), "", command.nanos()), incidents)
+                            != null) atRiskCount++;
         }
         for (int i = 0; i < history.size(); i++) {
             ClientCall call = history.call(i);
             if (!call.writes() || WriteAccounting.isAccountable(call)) continue;
             RedisReply reply = history.reply(i);
-            if (reply == null || (reply instanceof RedisReply.Numbers messages && messages.size() == 0)) continue;
+            if (reply == null
+                    || (reply instanceof RedisReply.Numbers messages && messages.size() == 0))
+                continue;
             count++;
             if (isAtRisk(history.get(i), history, incidents)) atRiskCount++;
         }
@@ -166,10 +171,19 @@ final class AcknowledgedWrites extends InvariantCheck {
     }
 
     private static Operation writeAt(String node, String key, long nanos) {
-        return new Operation(0, key, ClientCall.SET, 0, nanos, nanos, new OperationOutcome.Ok(RedisReply.DONE), node);
+        return new Operation(
+                0,
+                key,
+                ClientCall.SET,
+                0,
+                nanos,
+                nanos,
+                new OperationOutcome.Ok(RedisReply.DONE),
+                node);
     }
 
-    private void attribute(Operation write, Incident masterLoss, LossMetrics losses, Incidents incidents) {
+    private void attribute(
+            Operation write, Incident masterLoss, LossMetrics losses, Incidents incidents) {
         losses.addCause(findCause(incidents, write, masterLoss));
         if (isStale(write, incidents)) losses.addStale();
         else

@@ -93,11 +93,15 @@ final class DataTracker implements DataObserver {
         return position;
     }
 
-    /// Call when the node executes a write of its master, whose bytes its offset does not count yet.
+    /// Call when the node executes a write of its master, whose bytes its offset does not count
+    /// yet.
     void onReplicatedWrite() {
         refresh();
         var replication = Objects.requireNonNull(node).replication();
-        position = Math.max(position, streams.find(replication.history().id(), replication.offset() + 1));
+        position =
+                Math.max(
+                        position,
+                        streams.find(replication.history().id(), replication.offset() + 1));
     }
 
     @Override

@@ -45,7 +45,9 @@ public final class Evictions {
 
     public Reading reading() {
         return isUndercounted
-                ? Reading.atLeast((double) count, "a real server's last evictions before an exit or a reset cannot be read")
+                ? Reading.atLeast(
+                        (double) count,
+                        "a real server's last evictions before an exit or a reset cannot be read")
                 : Reading.exact((double) count);
     }
 

@@ -21,7 +21,11 @@ final class FinalMasters {
 
     FinalMasters(World world) {
         this.world = world;
-        masters = world.hosts().stream().filter(FinalMasters::isMaster).filter(this::isCurrent).toList();
+        masters =
+                world.hosts().stream()
+                        .filter(FinalMasters::isMaster)
+                        .filter(this::isCurrent)
+                        .toList();
     }
 
     static boolean hasLoaded(Host host) {
@@ -32,7 +36,8 @@ final class FinalMasters {
     }
 
     private static boolean isMaster(Host host) {
-        return hasLoaded(host) && Objects.requireNonNull(host.components()).replication().isMaster();
+        return hasLoaded(host)
+                && Objects.requireNonNull(host.components()).replication().isMaster();
     }
 
     private boolean isCurrent(Host master) {

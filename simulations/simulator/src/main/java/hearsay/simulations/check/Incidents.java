@@ -189,8 +189,10 @@ final class Incidents {
     /// Returns the first exit, promotion or demotion from that time on; null if there is none.
     @Nullable Incident firstChangeSince(long nanos) {
         for (var incident : incidents)
-            if (incident.nanos >= nanos && (incident.isTermination() || incident.isPromotion() || incident.type.equals(FOLLOWS)))
-                return incident;
+            if (incident.nanos >= nanos
+                    && (incident.isTermination()
+                            || incident.isPromotion()
+                            || incident.type.equals(FOLLOWS))) return incident;
         return null;
     }
 

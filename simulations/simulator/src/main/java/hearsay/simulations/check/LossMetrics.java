@@ -89,7 +89,9 @@ final class LossMetrics {
         }
         double stale = (double) staleMasterCount;
         double mostStale =
-                isUnbounded ? Double.POSITIVE_INFINITY : stale + Math.min(possibleCount, possiblyStaleCount);
+                isUnbounded
+                        ? Double.POSITIVE_INFINITY
+                        : stale + Math.min(possibleCount, possiblyStaleCount);
         if (mostStale > 0)
             metrics.add(
                     MetricId.STALE_MASTER_WRITES.of(

@@ -15,7 +15,13 @@ public record OtherWrites(long acknowledgedCount, List<Lost> lost, long undecide
     /// @param key one of its keys; "" for a command such as FLUSHALL
     /// @param isOfOperator whether the scenario has sent it, and not a workload or a worker
     /// @param mayBeConfirmed whether its client has used WAIT
-    public record Lost(String command, String key, String node, long nanos, boolean isOfOperator, boolean mayBeConfirmed) {}
+    public record Lost(
+            String command,
+            String key,
+            String node,
+            long nanos,
+            boolean isOfOperator,
+            boolean mayBeConfirmed) {}
 
     public OtherWrites {
         lost = List.copyOf(lost);

@@ -48,7 +48,9 @@ public final class WriteRecorder {
         for (Host host : world.hosts()) {
             String name = host.name();
             hostsByName.put(name, host);
-            tracer.attach(host, hasWorkloads ? call -> onWrite(host, name, call) : WriteRecorder::execute);
+            tracer.attach(
+                    host,
+                    hasWorkloads ? call -> onWrite(host, name, call) : WriteRecorder::execute);
         }
     }
 

@@ -71,7 +71,10 @@ final class WriteTracer {
         Session session = call.server().currentRequest().session();
         if (command.is(Flag.WRITE)) {
             onWrite(node, session, call, executor);
-        } else if (enclosing != null || session == null || session.isReplicated() || session.mustObey()) {
+        } else if (enclosing != null
+                || session == null
+                || session.isReplicated()
+                || session.mustObey()) {
             command.handler().handle(call);
         } else if (command.is(Flag.RUNS_SCRIPT) || command.is(Flag.RUNS_QUEUED)) {
             traceRequest(node, session, call, command.handler());
@@ -82,7 +85,8 @@ final class WriteTracer {
         }
     }
 
-    private void onWrite(DataTracker node, @Nullable Session session, Call call, Command.Handler executor) {
+    private void onWrite(
+            DataTracker node, @Nullable Session session, Call call, Command.Handler executor) {
         if (session != null && (session.isReplicated() || session.mustObey())) {
             if (!ledger.isEmpty()) onRepeatedWrite(node, session, call);
             executor.handle(call);
@@ -111,10 +115,13 @@ final class WriteTracer {
     }
 
     private boolean isFromMigration(Session session, Call call) {
-        if (enclosing != null || !call.command().fullName().startsWith("restore") || isClient(session)) return false;
+        if (enclosing != null
+                || !call.command().fullName().startsWith("restore")
+                || isClient(session)) return false;
         if (call.command().is(Flag.ASKING)) return true;
         String address = session.link().remoteAddress();
-        return world.hosts().stream().anyMatch(host -> address.startsWith(host.address().ip() + ":"));
+        return world.hosts().stream()
+                .anyMatch(host -> address.startsWith(host.address().ip() + ":"));
     }
 
     private void onRestored(DataTracker node, String key) {
@@ -124,7 +131,8 @@ final class WriteTracer {
     }
 
     /// Runs a request, and enters it as one write if it changes data and gets no error.
-    private void traceRequest(DataTracker node, Session session, Call call, Command.Handler handler) {
+    private void traceRequest(
+            DataTracker node, Session session, Call call, Command.Handler handler) {
         var effects = new Effects();
         int replyStart = session.replies().length();
         enclosing = effects;
@@ -142,7 +150,8 @@ final class WriteTracer {
         ledger.add(clientOf(node, session), name, effects, replyEnd);
     }
 
-    private static void collectEffects(Session session, Call call, Command.Handler executor, Effects effects) {
+    private static void collectEffects(
+            Session session, Call call, Command.Handler executor, Effects effects) {
         long before = call.server().changes().count();
         List<String> keys = keysOf(call);
         executor.handle(call);
@@ -150,7 +159,8 @@ final class WriteTracer {
         effects.keys.addAll(keys);
         effects.isKeyless |= keys.isEmpty();
         effects.isRestricted |= call.server().propagation().isRestricted();
-        effects.resemblesWorkload &= isClient(session) && WORKLOAD_COMMANDS.contains(call.command().fullName());
+        effects.resemblesWorkload &=
+                isClient(session) && WORKLOAD_COMMANDS.contains(call.command().fullName());
     }
 
     private boolean isWorkload(Session session) {
@@ -165,12 +175,19 @@ final class WriteTracer {
         Host host = node.host();
         return clients.computeIfAbsent(
                 new ClientId(host.port(), host.startCount(), session.id()),
-                _ -> new Client(node, host.deliveryTo(session.link().remoteAddress()), !isClient(session)));
+                _ ->
+                        new Client(
+                                node,
+                                host.deliveryTo(session.link().remoteAddress()),
+                                !isClient(session)));
     }
 
     private static List<String> keysOf(Call call) {
         List<String> keys = new ArrayList<>(1);
-        call.command().forEachKey(call.args(), index -> keys.add(new String(call.args().bytes(index), UTF_8)));
+        call.command()
+                .forEachKey(
+                        call.args(),
+                        index -> keys.add(new String(call.args().bytes(index), UTF_8)));
         return keys;
     }
 }

@@ -1,7 +1,7 @@
 package hearsay.simulations.check;
 
-import hearsay.gossip.routing.HashSlot;
 import hearsay.gossip.model.SlotSet;
+import hearsay.gossip.routing.HashSlot;
 import hearsay.simulations.column.DictionaryColumn;
 import hearsay.simulations.column.LongColumn;
 import java.util.ArrayList;
@@ -136,8 +136,9 @@ final class WriteTree {
         for (int position : finalPositions)
             markSurvivors(key, changes, stateAt(position), survivors);
         List<Integer> discarded = new ArrayList<>();
-        for (int i = survivors.nextClearBit(0); i < changes.length; i = survivors.nextClearBit(i + 1))
-            discarded.add(changes[i]);
+        for (int i = survivors.nextClearBit(0);
+                i < changes.length;
+                i = survivors.nextClearBit(i + 1)) discarded.add(changes[i]);
         return discarded;
     }
 
@@ -154,7 +155,8 @@ final class WriteTree {
         int slot = HashSlot.of(key);
         for (int i = state.claimCount - 1; i >= 0; i--) {
             Claim claim = claims.get(i);
-            if (claim.target < arrival || !claim.slots.contains(slot) || isBypassed(claim, state)) continue;
+            if (claim.target < arrival || !claim.slots.contains(slot) || isBypassed(claim, state))
+                continue;
             // A key that was deleted before its slot moved stays so, whatever the target loses.
             if (transfer instanceof Transfer.Imported || !claim.sourceKeys.contains(key))
                 markSurvivors(key, changes, new State(claim.source, i), survivors);
@@ -164,7 +166,8 @@ final class WriteTree {
 
     /// Returns whether the slots are with the source's data again, so that its own history counts.
     private boolean isBypassed(Claim claim, State state) {
-        return !descends(state.position, claim.target) && rootOf(state.position) == rootOf(claim.source);
+        return !descends(state.position, claim.target)
+                && rootOf(state.position) == rootOf(claim.source);
     }
 
     private int rootOf(int position) {

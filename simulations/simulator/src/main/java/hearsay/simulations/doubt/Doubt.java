@@ -49,7 +49,6 @@ public record Doubt(Kind kind, String subject, String text) {
         MISSED_PEAK(Level.WARNING),
         IGNORED_DIRECTIVE(Level.WARNING),
         INCOMPLETE_COPY(Level.WARNING),
-        
 
         UNOBSERVED_FAULT(Level.ASSUMPTION),
         UNTESTED_RULE(Level.ASSUMPTION),
@@ -80,7 +79,13 @@ public record Doubt(Kind kind, String subject, String text) {
         /// that its metrics must not count.
         public boolean isGap() {
             return switch (this) {
-                case NO_RESULT, MISSING_FAULT, MISSING_LOAD, REJECTED_COMMAND, UNEXERCISED_INVARIANT, UNUSED_RULES -> true;
+                case NO_RESULT,
+                        MISSING_FAULT,
+                        MISSING_LOAD,
+                        REJECTED_COMMAND,
+                        UNEXERCISED_INVARIANT,
+                        UNUSED_RULES ->
+                        true;
                 default -> false;
             };
         }

@@ -78,7 +78,7 @@ public record Aggregate(String prefix) {
             case "most" -> "maximum";
             case "least" -> "minimum";
             case "all" -> "sum";
- case "every run" -> "worst value";
+            case "every run" -> "worst value";
             case "share" -> "mean";
             case "" -> "median";
             default -> prefix.strip();

@@ -9,7 +9,6 @@ import hearsay.simulations.text.Typography;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -86,7 +85,6 @@ public record Criteria(
                 other.confidence.isPresent() ? other.confidence : confidence,
                 isStrict || other.isStrict,
                 Stream.concat(accepted.stream(), other.accepted.stream()).toList(),
-                
                 isReplay || other.isReplay);
     }
 
@@ -118,7 +116,8 @@ public record Criteria(
 
     /// Applies the strict mode of the environment.
     public Criteria withRequestedStrictness() {
-        return new Criteria(limits, confidence, isStrict || StrictMode.isRequested(), accepted, isReplay);
+        return new Criteria(
+                limits, confidence, isStrict || StrictMode.isRequested(), accepted, isReplay);
     }
 
     public Criteria forReplay() {
@@ -129,8 +128,6 @@ public record Criteria(
     public boolean rejects(Kind kind) {
         return isStrict && kind.level() == Level.WARNING && !accepted.contains(kind);
     }
-
-    
 
     /// Returns the options that are set, as a scenario writes them.
     public SortedMap<String, String> options() {

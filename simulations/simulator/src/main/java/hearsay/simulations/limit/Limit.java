@@ -1,12 +1,11 @@
 package hearsay.simulations.limit;
 
-import java.util.Comparator;
-import java.util.Collections;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Unit;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalDouble;
 
 /// A bound that the runs of a scenario must meet.
@@ -56,7 +55,7 @@ public record Limit(String text, Aggregate aggregate, MetricId metric, Bound bou
     /// Returns whether one run beyond the bound settles it, whatever further seeds give.
     public boolean isBrokenByOneRun() {
         if (aggregate.equals(Aggregate.EVERY_RUN)) return true;
- if (aggregate.equals(Aggregate.MINIMUM)) return bound.excludesLowValues();
+        if (aggregate.equals(Aggregate.MINIMUM)) return bound.excludesLowValues();
         return bound.excludesHighValues()
                 && (aggregate.equals(Aggregate.MAXIMUM)
                         || aggregate.equals(Aggregate.SUM)
@@ -69,6 +68,4 @@ public record Limit(String text, Aggregate aggregate, MetricId metric, Bound bou
                 || metric.unit() != Unit.COUNT
                 || bound.limit() == 0;
     }
-
-    
 }

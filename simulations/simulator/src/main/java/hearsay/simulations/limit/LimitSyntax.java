@@ -63,9 +63,10 @@ public final class LimitSyntax {
         if (findMetric(words).isEmpty())
             for (Pattern form : FORMS) {
                 Matcher parts = form.matcher(words);
-                if (parts.matches()) return new Parts(parts.group("statistic"), parts.group("metric"));
- }
- return new Parts("", words);
+                if (parts.matches())
+                    return new Parts(parts.group("statistic"), parts.group("metric"));
+            }
+        return new Parts("", words);
     }
 
     /// @throws IllegalArgumentException if no standard metric has this name
@@ -97,8 +98,13 @@ public final class LimitSyntax {
         // Here the sum is weaker than what most readers would expect.
         if (statistic.equals("all") && onMetric.excludesLowValues() && !isZeroAtMost(onMetric))
             throw new IllegalArgumentException(
-                    "'%s' is ambiguous; write sum in place of all, or leave the word out for every run".formatted(text.strip()));
-        return new Limit(text.strip(), statistic.isEmpty() ? everyRun(onMetric) : aggregateOf(statistic, metric), metric, onMetric);
+                    "'%s' is ambiguous; write sum in place of all, or leave the word out for every run"
+                            .formatted(text.strip()));
+        return new Limit(
+                text.strip(),
+                statistic.isEmpty() ? everyRun(onMetric) : aggregateOf(statistic, metric),
+                metric,
+                onMetric);
     }
 
     /// Returns the statistic that meets a bound only if every run does.
@@ -113,7 +119,6 @@ public final class LimitSyntax {
 
     private static Aggregate aggregateOf(String statistic, MetricId metric) {
         return switch (statistic) {
-            
             case "worst", "worst case" ->
                     metric.isLowWorse() ? Aggregate.MINIMUM : Aggregate.MAXIMUM;
             case "max", "maximum", "longest", "highest", "p100" -> Aggregate.MAXIMUM;

@@ -1,6 +1,5 @@
 package hearsay.simulations.metric;
 
-import java.util.stream.DoubleStream;
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
@@ -16,6 +15,7 @@ import hearsay.simulations.text.Durations;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.DoubleStream;
 
 /// Measures the failovers and elections of a run.
 public final class FailoverMetrics {
@@ -75,7 +75,8 @@ public final class FailoverMetrics {
         double[] times =
                 service.shards().failovers().stream()
                         .filter(each -> each.failedNanos().isPresent())
-                        .mapToDouble(failover -> firstWriteMillis(failover, service.shards(), history))
+                        .mapToDouble(
+                                failover -> firstWriteMillis(failover, service.shards(), history))
                         .toArray();
         double millis = DoubleStream.of(times).filter(Double::isFinite).max().orElse(Double.NaN);
         boolean neverCame =

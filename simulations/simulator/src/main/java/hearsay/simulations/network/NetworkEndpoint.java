@@ -61,8 +61,8 @@ public final class NetworkEndpoint {
     /// if the stream is closed already.
     public ByteCount deliveryTo(String remoteAddress) {
         for (var socket : kernel.sockets())
-            if (socket.remoteAddress().equals(remoteAddress) && socket.peer() instanceof Stream peer)
-                return peer.received;
+            if (socket.remoteAddress().equals(remoteAddress)
+                    && socket.peer() instanceof Stream peer) return peer.received;
         return new ByteCount();
     }
 

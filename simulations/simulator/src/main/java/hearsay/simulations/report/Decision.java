@@ -362,8 +362,11 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
     /// The other cells of the row show only the written limits.
     private static String describeExceeded(Candidate candidate) {
         List<String> breakdowns = Stream.of(Breakdown.values()).map(Breakdown::label).toList();
-        boolean exceedsOthers = candidate.verdict().limits().stream()
-                .anyMatch(limit -> limit.outcome() == Outcome.VIOLATED && !breakdowns.contains(limit.limit()));
+        boolean exceedsOthers =
+                candidate.verdict().limits().stream()
+                        .anyMatch(limit ->
+                                limit.outcome() == Outcome.VIOLATED
+                                        && !breakdowns.contains(limit.limit()));
         return exceedsOthers ? "LIMIT EXCEEDED" : candidate.harms().getFirst().kind().label();
     }
 
@@ -372,12 +375,7 @@ record Decision(Results results, BiFunction<Variant, Long, String> commandOf) {
                 result.evidence()
                         .map(shown -> ": " + shown.formatted())
                         .orElse(result.isVacuous() ? ": not needed" : "");
-        return new Cell(
-                result.word()
-                        
-                        + value
-                        + describeExceptions(result),
-                result.outcome());
+        return new Cell(result.word() + value + describeExceptions(result), result.outcome());
     }
 
     /// A limit on the median is met although some runs are beyond it.

@@ -1,6 +1,5 @@
 package hearsay.simulations.report;
 
-import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.RunRow;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;

@@ -68,7 +68,7 @@ record SweepAnswer(Decision decision, List<MetricId> metrics) {
                         .flatMap(List::stream)
                         .collect(Collectors.toCollection(ArrayList::new));
         List<String> happened =
-                Stream.of(describeDifferences(), explain(), describeRisk())
+                Stream.of(describeDifferences(), explain(), describeRisk(), describeMemoryModel())
                         .flatMap(List::stream)
                         .toList();
         details.removeAll(happened);
@@ -136,6 +136,13 @@ record SweepAnswer(Decision decision, List<MetricId> metrics) {
     private boolean limitsMemory() {
         return results().variants().stream()
                 .anyMatch(each -> each.scenario().world().limitsMemory());
+    }
+
+    private List<String> describeMemoryModel() {
+        return limitsMemory()
+                ? List.of(
+                        "The memory follows from your sizes and rates. The host's overcommit is not modelled.")
+                : List.of();
     }
 
     /// A node that was killed needed more than its peak.

@@ -118,9 +118,7 @@ final class Assumptions {
         List<SeedResult> slow =
                 runs.after().stream()
                         .filter(run -> usual > 0 && valueOf(MetricId.FAILOVER, run) > bound)
-                        .sorted(
-                                Comparator.comparingDouble(
-                                        run -> valueOf(MetricId.FAILOVER, run)))
+                        .sorted(Comparator.comparingDouble(run -> valueOf(MetricId.FAILOVER, run)))
                         .toList();
         if (slow.isEmpty()) return List.of();
         SeedResult slowest = slow.getLast();
@@ -130,8 +128,7 @@ final class Assumptions {
                 slow.stream()
                         .allMatch(run ->
                                 valueOf(MetricId.ELECTIONS, run) > valueOf(MetricId.FAILOVERS, run)
-                                        || Double.isInfinite(
-                                                valueOf(MetricId.FAILOVER, run)));
+                                        || Double.isInfinite(valueOf(MetricId.FAILOVER, run)));
         return List.of(
                 "a failover %s%s and %s (seed %s)"
                         .formatted(

@@ -36,8 +36,7 @@ record Comparison(
 
     /// Returns whether all changed runs have reached their end and did what they set out to do.
     boolean isConclusive() {
-        return after.stream()
-                .allMatch(run -> run.runSummary().isPresent() && !run.hasGap());
+        return after.stream().allMatch(run -> run.runSummary().isPresent() && !run.hasGap());
     }
 
     /// Returns whether the changed runs decide every limit that the first ones have decided.

@@ -1,6 +1,5 @@
 package hearsay.simulations.rerun;
 
-import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.SeedRange;

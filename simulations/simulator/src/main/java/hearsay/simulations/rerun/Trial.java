@@ -33,8 +33,8 @@ record Trial(
     }
 
     /// @param matters whether the answer shows it without `--all`
-    /// @param gain orders the remedies: by the harm that they reduce, and then by how much; 0 if
-    ///   it is no remedy
+    /// @param gain orders the remedies: by the harm that they reduce, and then by how much; 0 if it
+    ///   is no remedy
     record Finding(boolean matters, String sentence, double gain) {
         Finding(boolean matters, String sentence) {
             this(matters, sentence, 0);

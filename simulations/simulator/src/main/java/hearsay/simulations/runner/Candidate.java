@@ -1,9 +1,8 @@
 package hearsay.simulations.runner;
 
-import java.util.stream.Stream;
-import hearsay.simulations.answer.MissedGoals;
 import hearsay.simulations.answer.Harm;
 import hearsay.simulations.answer.Harms;
+import hearsay.simulations.answer.MissedGoals;
 import hearsay.simulations.answer.RunRow;
 import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.answer.StudyConclusion;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A candidate configuration: a combination of settings that the user could choose. It meets a
 /// limit only if it does so in all its cases.
@@ -52,7 +52,10 @@ public record Candidate(List<VariantResults> cases) {
     }
 
     private List<Harm> missedGoals() {
-        return cases.stream().flatMap(each -> MissedGoals.of(each.scenario(), each.rows()).stream()).distinct().toList();
+        return cases.stream()
+                .flatMap(each -> MissedGoals.of(each.scenario(), each.rows()).stream())
+                .distinct()
+                .toList();
     }
 
     public List<Harm> harms() {

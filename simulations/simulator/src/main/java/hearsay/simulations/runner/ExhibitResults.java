@@ -4,7 +4,6 @@ import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.doubt.Doubts;
-
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Judgement;
 import hearsay.simulations.limit.Share;

@@ -59,7 +59,6 @@ public record Results(List<VariantResults> variants, boolean isChoice) {
     public List<Candidate> approved() {
         return candidates().stream()
                 .filter(candidate -> candidate.verdict().outcome() == Outcome.PASSED)
-                
                 .toList();
     }
 

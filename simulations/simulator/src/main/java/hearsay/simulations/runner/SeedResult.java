@@ -93,8 +93,11 @@ public record SeedResult(
         Verdict verdict = verdict();
         return new RunRow(
                 seed,
-                verdict.outcome(), verdict.hasGap(), readings(),
+                verdict.outcome(),
+                verdict.hasGap(),
+                readings(),
                 verdict.incompleteOperation(),
-                runSummary.flatMap(RunSummary::recovery), runSummary.map(RunSummary::breakdowns).orElse(List.of()));
+                runSummary.flatMap(RunSummary::recovery),
+                runSummary.map(RunSummary::breakdowns).orElse(List.of()));
     }
 }

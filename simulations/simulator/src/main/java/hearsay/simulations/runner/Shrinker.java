@@ -144,7 +144,8 @@ public final class Shrinker {
                                 scheduled.when(),
                                 scheduled.fault(),
                                 scheduled.target(),
-                                Optional.of(half), scheduled.isOptional()));
+                                Optional.of(half),
+                                scheduled.isOptional()));
                 Scenario candidate = current.with(current.workloads(), faults);
                 if (!tryCandidate(candidate, "a fault lasts " + Quantities.of(half))) break;
                 current = candidate;

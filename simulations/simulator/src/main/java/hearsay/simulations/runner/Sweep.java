@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 public record Sweep(List<Axis> axes, Map<String, String> fixed) {
 
     public static final int MAX_POINTS = 200;
-    
 
     private static final int MAX_RUNS = 200_000;
 
@@ -62,9 +61,8 @@ public record Sweep(List<Axis> axes, Map<String, String> fixed) {
         Map<SortedMap<String, String>, Scenario> loaded = new HashMap<>(); // never iterated
         Function<SortedMap<String, String>, Scenario> cached =
                 settings -> loaded.computeIfAbsent(settings, loader);
-        List<SortedMap<String, String>> points =
-                grid.stream().map(this::complete).toList();
-        
+        List<SortedMap<String, String>> points = grid.stream().map(this::complete).toList();
+
         for (Axis axis : axes) {
             Optional<String> problem =
                     new SweptSetting(axis.name, axis.values, cached, hasRealServers)
@@ -85,9 +83,7 @@ public record Sweep(List<Axis> axes, Map<String, String> fixed) {
                     "a sweep may have at most %s runs; use fewer seeds or values."
                             .formatted(MAX_RUNS));
         return cases.stream()
-                .map(point ->
-                        Variant.of(cached.apply(complete(point)), seeds)
-                                .withSettings(point))
+                .map(point -> Variant.of(cached.apply(complete(point)), seeds).withSettings(point))
                 .toList();
     }
 
@@ -113,7 +109,7 @@ public record Sweep(List<Axis> axes, Map<String, String> fixed) {
     private SortedMap<String, String> complete(Map<String, String> point) {
         SortedMap<String, String> settings = new TreeMap<>(fixed);
         settings.putAll(point);
-        
+
         return settings;
     }
 

@@ -37,7 +37,8 @@ public final class EvictionCounters {
         isResettable = settings.contains("resetstat");
     }
 
-    /// Returns a text that contains each `maxmemory` and policy that the scenario configures or sends.
+    /// Returns a text that contains each `maxmemory` and policy that the scenario configures or
+    /// sends.
     private static String settingsOf(Scenario scenario) {
         List<String> texts = new ArrayList<>();
         WorldPlan world = scenario.world();

@@ -86,9 +86,12 @@ public final class FaultEffects {
 
     private void add(ScheduledFault scheduled, List<Attempt> attempts, boolean isMissing) {
         String name = FaultFormatter.summary(scheduled);
-        boolean needsEffect = !scheduled.isOptional() && (effective.isEmpty() || !(scheduled.fault() instanceof Fault.Random));
+        boolean needsEffect =
+                !scheduled.isOptional()
+                        && (effective.isEmpty() || !(scheduled.fault() instanceof Fault.Random));
         if (attempts.isEmpty())
-            results.add(new FaultResult(name, 0, 0, "it was never due, or had no target", needsEffect));
+            results.add(
+                    new FaultResult(name, 0, 0, "it was never due, or had no target", needsEffect));
         Map<String, List<Attempt>> byKind = new LinkedHashMap<>();
         for (Attempt attempt : attempts) {
             String choice =
@@ -102,7 +105,11 @@ public final class FaultEffects {
             long hits = own.stream().mapToLong(this::hitsOf).sum();
             var result =
                     new FaultResult(
-                            kind, own.size(), hits, hits > 0 ? "" : whyNoEffect(own.getLast()), needsEffect);
+                            kind,
+                            own.size(),
+                            hits,
+                            hits > 0 ? "" : whyNoEffect(own.getLast()),
+                            needsEffect);
             results.add(result);
             if (hits == 0 && !scheduled.isOptional() && isEssential(own, isMissing))
                 gaps.add(Kind.MISSING_FAULT.about(kind, result.describeMiss()));
@@ -111,7 +118,8 @@ public final class FaultEffects {
             gaps.add(
                     Kind.MISSING_FAULT.about(
                             name,
-                            "The fault '%s' %s. If that is expected, add optional = yes.".formatted(name, describeMiss(scheduled.fault()))));
+                            "The fault '%s' %s. If that is expected, add optional = yes."
+                                    .formatted(name, describeMiss(scheduled.fault()))));
     }
 
     private static String describeMiss(Fault fault) {

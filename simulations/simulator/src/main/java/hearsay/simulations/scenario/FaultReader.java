@@ -84,7 +84,7 @@ final class FaultReader {
             ScenarioSection section, Optional<When> when, boolean hasPreviousTarget) {
         boolean isOptional = section.flag("optional", false);
         if (section.has(RANDOM)) {
- List<Fault.Random.Choice> choices = new ArrayList<>();
+            List<Fault.Random.Choice> choices = new ArrayList<>();
             for (ScenarioSection choice : section.sections(RANDOM))
                 readChoice(choice.withoutAliases(), hasPreviousTarget).ifPresent(choices::add);
             section.close();
@@ -92,7 +92,9 @@ final class FaultReader {
                     new ScheduledFault(
                             when.orElseThrow(IllegalArgumentException::new),
                             new Fault.Random(choices),
-                            TargetSelector.EVERYONE, Optional.empty(), isOptional));
+                            TargetSelector.EVERYONE,
+                            Optional.empty(),
+                            isOptional));
         }
         Optional<TargetedFault> targeted = fault(section, hasPreviousTarget);
         Optional<Duration> duration =
@@ -103,7 +105,9 @@ final class FaultReader {
             return new ScheduledFault(
                     when.orElseThrow(IllegalArgumentException::new),
                     found.fault(),
-                    found.target(), duration, isOptional);
+                    found.target(),
+                    duration,
+                    isOptional);
         });
     }
 

@@ -6,7 +6,8 @@ package hearsay.simulations.scenario;
 /// @param hits what it has affected: nodes, messages, commands, slots or completed failovers
 /// @param whyNoEffect a clause that explains why there are no hits; otherwise empty
 /// @param needsEffect false if the fault is optional, or one of several random choices
-public record FaultResult(String fault, int injections, long hits, String whyNoEffect, boolean needsEffect) {
+public record FaultResult(
+        String fault, int injections, long hits, String whyNoEffect, boolean needsEffect) {
 
     /// Adds the result of the same fault in another run.
     public FaultResult plus(FaultResult other) {
@@ -15,10 +16,12 @@ public record FaultResult(String fault, int injections, long hits, String whyNoE
                 fault,
                 injections + other.injections,
                 hits + other.hits,
-                hits + other.hits > 0 ? "" : reason, needsEffect && other.needsEffect);
+                hits + other.hits > 0 ? "" : reason,
+                needsEffect && other.needsEffect);
     }
 
     public String describeMiss() {
-        return "The fault '%s' had no effect, because %s. If that is expected, add optional = yes.".formatted(fault, whyNoEffect);
+        return "The fault '%s' had no effect, because %s. If that is expected, add optional = yes."
+                .formatted(fault, whyNoEffect);
     }
 }

@@ -2,7 +2,6 @@ package hearsay.simulations.scenario;
 
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
-import hearsay.simulations.doubt.Doubt.Level;
 
 /// The elements of `world.notes`, in which a saved scenario keeps the doubts about its input:
 /// `KIND: TEXT`.
@@ -16,7 +15,7 @@ final class NoteSyntax {
     /// A note of an earlier release may have no kind, or one that no longer exists.
     static Doubt parse(String text) {
         for (Kind kind : Kind.values())
-            if ( text.startsWith(prefixOf(kind)))
+            if (text.startsWith(prefixOf(kind)))
                 return kind.of(text.substring(prefixOf(kind).length()));
         return Kind.COPIED_INPUT.of(text);
     }

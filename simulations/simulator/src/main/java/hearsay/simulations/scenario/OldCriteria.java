@@ -15,14 +15,21 @@ final class OldCriteria {
     static Config state(Config scenario) {
         // The level true rejected only warnings that no longer exist.
         boolean isStrict = scenario.hasPath("strict") && "all".equals(scenario.getAnyRef("strict"));
-        Config stated = scenario.withoutPath("strict").withoutPath("conclusive").withoutPath("paired-faults");
+        Config stated =
+                scenario.withoutPath("strict")
+                        .withoutPath("conclusive")
+                        .withoutPath("paired-faults");
         if (isStrict) stated = stated.withValue("strict", ConfigValueFactory.fromAnyRef(true));
-        stated = OldDefaults.mapLines(stated, "accept", names -> names.filter(OldCriteria::isWarning));
-        return OldDefaults.mapLines(stated, "limits", limits -> limits.map(OldCriteria::stateLimit));
+        stated =
+                OldDefaults.mapLines(
+                        stated, "accept", names -> names.filter(OldCriteria::isWarning));
+        return OldDefaults.mapLines(
+                stated, "limits", limits -> limits.map(OldCriteria::stateLimit));
     }
 
     private static boolean isWarning(String name) {
-        return Stream.of(Kind.values()).anyMatch(kind -> kind.level() == Level.WARNING && kind.keyword().equals(name));
+        return Stream.of(Kind.values())
+                .anyMatch(kind -> kind.level() == Level.WARNING && kind.keyword().equals(name));
     }
 
     /// A limit without a statistic was about the median, and one on `failover` about the first.
@@ -44,6 +51,12 @@ final class OldCriteria {
         String metric = old.metric().matches("failover( time)?") ? "first failover" : old.metric();
         return old.equals(new LimitSyntax.Parts(statistic, metric))
                 ? text
-                : "%s %s %s %s%s".formatted(statistic, metric, bound.comparison(), bound.number(), bound.suffix());
+                : "%s %s %s %s%s"
+                        .formatted(
+                                statistic,
+                                metric,
+                                bound.comparison(),
+                                bound.number(),
+                                bound.suffix());
     }
 }

@@ -10,7 +10,6 @@ import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -25,7 +24,6 @@ final class OldDefaults {
 
     private static final Map<String, String> LIBRARIES =
             Map.of("redis-py", "redis-py-7", "redis-py-8", "redis-py-8.1");
-    
 
     private OldDefaults() {}
 
@@ -42,7 +40,7 @@ final class OldDefaults {
     static Config renameWords(Config scenario) {
         Config renamed = withRules(scenario, DIRECTIVES);
         for (String node : nodePaths(scenario)) renamed = withRules(renamed, node + ".redis-conf");
-        
+
         return mapLines(
                 renamed,
                 "limits",
@@ -138,8 +136,7 @@ final class OldDefaults {
     }
 
     /// Leaves a list that does not change as it is, so that errors name the right line.
-    static Config mapLines(
-            Config scenario, String path, UnaryOperator<Stream<String>> change) {
+    static Config mapLines(Config scenario, String path, UnaryOperator<Stream<String>> change) {
         List<String> lines = linesOf(scenario, path);
         List<String> changed = change.apply(lines.stream()).toList();
         return changed.equals(lines) ? scenario : with(scenario, path, changed);

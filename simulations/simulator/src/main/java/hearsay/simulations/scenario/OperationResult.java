@@ -99,7 +99,10 @@ public record OperationResult(String kind, String fault, OperationState state, i
     /// Returns the doubt about an operation that was not completed.
     public Doubt toDoubt() {
         return Kind.INCOMPLETE_OPERATION.about(
-                fault, "In a run, " + describe() + " Remove that cause to test the rest of it, or add optional = yes if it is expected.");
+                fault,
+                "In a run, "
+                        + describe()
+                        + " Remove that cause to test the rest of it, or add optional = yes if it is expected.");
     }
 
     public JsonObject toJson() {

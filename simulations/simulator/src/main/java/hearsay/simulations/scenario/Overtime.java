@@ -179,7 +179,8 @@ public final class Overtime {
                         .map(Attempt::injection)
                         .filter(each -> each.target().ports().contains(port))
                         .map(Injection::fault)
-                        .noneMatch(each -> each instanceof Fault.Pause || each instanceof Fault.Busy);
+                        .noneMatch(
+                                each -> each instanceof Fault.Pause || each instanceof Fault.Busy);
     }
 
     /// Returns whether the run stops although an outage may still end. A simulated run does so only

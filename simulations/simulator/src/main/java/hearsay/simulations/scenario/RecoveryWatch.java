@@ -57,8 +57,8 @@ final class RecoveryWatch {
                 && scenario.programs().isEmpty();
     }
 
-    /// Returns a note if the nodes have served some of the load for free. More load could not
-    /// save a service that stays down.
+    /// Returns a note if the nodes have served some of the load for free. More load could not save
+    /// a service that stays down.
     static Optional<Doubt> findUnlimitedNodes(Scenario scenario, RecoverySummary recovery) {
         if (recovery.downCount() > 0 || clientsOf(scenario) != Clients.INDEPENDENT)
             return Optional.empty();
@@ -137,9 +137,7 @@ final class RecoveryWatch {
         if (!found.serves()) return found;
         if (nemesis.operations().values().stream()
                 .anyMatch(state -> state.status() == OperationState.Status.UNFINISHED))
-            return cannotTell(
-                    found,
-                    "an operator's procedure is unfinished when the load ends");
+            return cannotTell(found, "an operator's procedure is unfinished when the load ends");
         int from = judge.end() - RecoveryJudge.PROOF_TICKS;
         boolean servesForFree =
                 shard.useful().sum(from, judge.end()) > 0

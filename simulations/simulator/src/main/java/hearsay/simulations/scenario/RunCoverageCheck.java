@@ -1,31 +1,26 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.fault.ScheduledFault;
-import java.util.Comparator;
 import hearsay.node.fault.ClientFaults;
 import hearsay.simulations.check.CheckResults;
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
-import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.doubt.Doubts;
-import hearsay.simulations.fault.ClientFaultSyntax;
 import hearsay.simulations.fault.Fault;
+import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.simulated.SimulatedTestbed;
-import hearsay.simulations.status.Durability;
 import hearsay.simulations.syntax.FaultFormatter;
 import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.workload.UnservedWorkloads;
 import hearsay.simulations.workload.Workload;
-import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Finds what a scenario requires but a run lacked: a fault that hit no node, or clients that were
@@ -61,7 +56,10 @@ public record RunCoverageCheck(
     /// one is returned only if there is no other.
     public Optional<String> findUnobservedFault() {
         return disruptions()
-                .filter(this::isAfterClients).map(FaultScheduler.Attempt::scheduled).min(Comparator.comparing(ScheduledFault::isOptional)).map(FaultFormatter::summary);
+                .filter(this::isAfterClients)
+                .map(FaultScheduler.Attempt::scheduled)
+                .min(Comparator.comparing(ScheduledFault::isOptional))
+                .map(FaultFormatter::summary);
     }
 
     private Stream<FaultScheduler.Attempt> disruptions() {

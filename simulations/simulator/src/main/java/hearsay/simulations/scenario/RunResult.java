@@ -134,7 +134,7 @@ public record RunResult(
                 .ifPresent(doubts::add);
         findBusyNode(world, service.shards()).ifPresent(doubts::add);
         RunCoverageCheck.findRejectedClientFaults(testbed).ifPresent(doubts::add);
-        
+
         int factor = world.loadScale().factor();
         if (factor > 1)
             metrics.replaceAll(
@@ -211,8 +211,7 @@ public record RunResult(
         List<InvariantResult> others =
                 verdicts.stream().filter(verdict -> !verdict.isFailure()).toList();
         return with(
-                others,
-                doubts.stream().filter(doubt -> doubt.level() != Level.UNDECIDED).toList());
+                others, doubts.stream().filter(doubt -> doubt.level() != Level.UNDECIDED).toList());
     }
 
     public RunResult withDoubt(Doubt doubt) {

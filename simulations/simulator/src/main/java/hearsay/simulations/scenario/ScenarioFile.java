@@ -11,7 +11,6 @@ import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
 import hearsay.simulations.check.Invariants;
-import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.limit.Criteria;
@@ -222,8 +221,7 @@ public final class ScenarioFile {
                                 new Expectations(steps, criteria),
                                 schedule));
         errors.throwIfAny();
-        Scenario written =
-                scenario.orElseThrow();
+        Scenario written = scenario.orElseThrow();
         if (study.isPresent()) written = study.get().fitToSettings(written, hasFormat);
         Scenario complete =
                 RealServers.findNamed(
@@ -333,7 +331,9 @@ public final class ScenarioFile {
         return new ScheduledFault(
                 scheduled.when().delayedBy(offset),
                 scheduled.fault(),
-                scheduled.target(), scheduled.duration(), scheduled.isOptional());
+                scheduled.target(),
+                scheduled.duration(),
+                scheduled.isOptional());
     }
 
     /// Returns the file name without its directory and extension.

@@ -34,7 +34,8 @@ record ScenarioFormat(int number) {
                     scenario -> keepOwnClient(OldWords.renameKeywords(scenario)),
                     scenario -> keepSingleAttempts(keepYoungWorld(scenario)),
                     OldWords::renameSay,
-                    OldDefaults::state, OldCriteria::state);
+                    OldDefaults::state,
+                    OldCriteria::state);
 
     static final int CURRENT = UPGRADES.size();
 

@@ -18,19 +18,17 @@ import java.util.Optional;
 ///   long; empty to run for the whole duration
 /// @param cases those of an `each` target, until one has been chosen
 /// @param age that of the world at the scenario's start
-public record Schedule(
-        Optional<Duration> healthyTime, List<String> cases, WorldAge age) {
+public record Schedule(Optional<Duration> healthyTime, List<String> cases, WorldAge age) {
     public static final Schedule DEFAULT =
             new Schedule(Optional.empty(), List.of(), WorldAge.DRAWN);
     public static final String AGE = "world.age";
     public static final String EACH = "each";
-    
+
     public static final String ENDS_WHEN_HEALTHY = "ends-when-healthy";
 
     static Schedule read(ScenarioSection root, EachTarget each, WorldAge age) {
         return new Schedule(
                 root.read(ENDS_WHEN_HEALTHY, Optional.empty(), Schedule::parseHealthyTime),
-                
                 root.build(each::openCases).orElse(List.of()),
                 age);
     }
@@ -54,7 +52,7 @@ public record Schedule(
     List<String> toLines() {
         List<String> lines = new ArrayList<>();
         healthyTime.ifPresent(time -> lines.add(ENDS_WHEN_HEALTHY + " = " + Quantities.of(time)));
-        
+
         lines.add(AGE + " = " + ScenarioSection.keyword(age));
         return lines;
     }

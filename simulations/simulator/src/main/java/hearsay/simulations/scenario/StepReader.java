@@ -164,7 +164,9 @@ final class StepReader {
                             "any-order takes a list of expect and never steps about messages, events or views");
                 yield new Step.AnyOrder(steps);
             }
-            default -> new Step.Inject(faults.readUntimed(section).orElseThrow(IllegalArgumentException::new));
+            default ->
+                    new Step.Inject(
+                            faults.readUntimed(section).orElseThrow(IllegalArgumentException::new));
         };
     }
 

@@ -72,7 +72,11 @@ public enum Study {
     /// study.
     public static Criteria criteriaFor(Limit limit, Scenario scenario) {
         Criteria all = scenario.criteria();
-        boolean isOwn = of(scenario).filter(study -> study.quotes(limit.text()) || study.goals(scenario).contains(limit)).isPresent();
+        boolean isOwn =
+                of(scenario)
+                        .filter(study ->
+                                study.quotes(limit.text()) || study.goals(scenario).contains(limit))
+                        .isPresent();
         return isOwn && all.limits().stream().anyMatch(each -> each.allowedShare().isPresent())
                 ? all.withoutConfidence()
                 : all;
@@ -115,7 +119,10 @@ public enum Study {
         boolean hasData =
                 study.world().platform().data().filter(data -> data.size() > 0).isPresent();
         List<Limit> measurable =
-                Stream.concat(study.criteria().limits().stream(), isSaved ? Stream.empty() : goals(study).stream()).filter(limit -> hasData || !limit.metric().equals(MetricId.EMPTIED_SHARDS))
+                Stream.concat(
+                                study.criteria().limits().stream(),
+                                isSaved ? Stream.empty() : goals(study).stream())
+                        .filter(limit -> hasData || !limit.metric().equals(MetricId.EMPTIED_SHARDS))
                         .toList();
         return fitToDuration(
                 targetLoneMaster(study).withCriteria(study.criteria().withLimits(measurable)));
@@ -134,7 +141,9 @@ public enum Study {
         if (!(last.target() instanceof TargetSelector.Any) || last.duration().isPresent())
             return study;
         var target = new TargetSelector.MasterOf(lone.get().slots().next(0));
-        faults.add(new ScheduledFault(last.when(), last.fault(), target, last.duration(), last.isOptional()));
+        faults.add(
+                new ScheduledFault(
+                        last.when(), last.fault(), target, last.duration(), last.isOptional()));
         return study.with(study.workloads(), faults);
     }
 

@@ -33,8 +33,7 @@ public final class WorldSettings {
         return switch (name) {
             case "version", "like", "places", "node-timeout", RulesPlan.KEY ->
                     Optional.of("world." + name);
-            case "lasts", Schedule.EACH, Schedule.ENDS_WHEN_HEALTHY ->
-                    Optional.of(name);
+            case "lasts", Schedule.EACH, Schedule.ENDS_WHEN_HEALTHY -> Optional.of(name);
             case "cluster-node-timeout" -> Optional.of("world.node-timeout");
             // Many scenarios have a parameter of this name, which is not the directive.
             case "timeout" -> Optional.empty();

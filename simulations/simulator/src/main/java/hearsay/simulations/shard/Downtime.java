@@ -11,9 +11,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// The times that begin within the window, in which a range of slots could not be served. Its master's
-/// vacancies show them without a request. The gaps among its requests add what only clients can
-/// see, such as a stale address.
+/// The times that begin within the window, in which a range of slots could not be served. Its
+/// master's vacancies show them without a request. The gaps among its requests add what only
+/// clients can see, such as a stale address.
 ///
 /// ```
 ///   vacancy        |←──────────────────→|
@@ -95,8 +95,8 @@ public final class Downtime {
         return periodsOf(seen).stream().filter(period -> period.nanos() >= minNanos).toList();
     }
 
-    /// An outage that cannot end is cut, so that its length does not depend on how long the run
-    /// has waited to be sure.
+    /// An outage that cannot end is cut, so that its length does not depend on how long the run has
+    /// waited to be sure.
     private List<Period> periodsOf(Spans spans) {
         long end = shards.endNanos();
         long healed = shards.healedNanos();
@@ -130,10 +130,7 @@ public final class Downtime {
         if (periods.stream().anyMatch(Period::isOngoing)) return Reading.never(millis);
         if (mayBeOpen || periods.stream().anyMatch(Period::isOpen))
             return Reading.between(
-                    millis,
-                    low,
-                    Double.POSITIVE_INFINITY,
-                    "the clients stopped during an outage");
+                    millis, low, Double.POSITIVE_INFINITY, "the clients stopped during an outage");
         if (isEndUntested)
             return Reading.between(
                     millis,

@@ -1,7 +1,6 @@
 package hearsay.simulations.sim;
 
 import hearsay.simulations.doubt.Doubt.Kind;
-
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.scenario.Scenario;
@@ -9,14 +8,9 @@ import hearsay.simulations.scenario.Study;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.Stack;
 import java.util.function.Supplier;
-import picocli.CommandLine.IParameterPreprocessor;
-import picocli.CommandLine.Model.ArgSpec;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /// The picocli mixin for the options by which runs are judged.
@@ -48,8 +42,6 @@ public final class CriteriaOptions {
                     "Lets the warnings of one name, such as busy-node, pass --strict; may be repeated.")
     private List<String> accepted = new ArrayList<>();
 
-    
-
     /// @throws InvalidScenarioException if an option is invalid
     public Criteria criteria() {
         return new Criteria(
@@ -61,7 +53,7 @@ public final class CriteriaOptions {
                                         .map(Criteria::parseConfidence)
                                         .orElse(OptionalDouble.empty())),
                 isStrict,
- parse("--accept", () -> accepted.stream().map(Kind::parseWarning).toList()));
+                parse("--accept", () -> accepted.stream().map(Kind::parseWarning).toList()));
     }
 
     /// Adds the options to the scenario, so that its saved copy is judged in the same way.

@@ -34,8 +34,8 @@ final class PageOptions {
     private Optional<Integer> port = Optional.empty();
 
     boolean isWatching() {
- return watch;
- }
+        return watch;
+    }
 
     /// Returns an error message if the options are invalid, or an empty string.
     String validationError() {

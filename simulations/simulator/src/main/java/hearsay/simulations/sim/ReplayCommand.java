@@ -63,7 +63,6 @@ import picocli.CommandLine.Spec;
         name = "replay",
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        
         header =
                 "Reruns a scenario with a seed, prints its event log, and verifies that the run is identical.",
         description = {

@@ -65,10 +65,10 @@ import picocli.CommandLine.Spec;
         name = "sim",
         sortOptions = false,
         mixinStandardHelpOptions = true,
-        
         header = "Runs a scenario in virtual time, with one seed or many.",
         description = {
             "Runs the same actors as a real cluster, in one thread. The seed determines every random choice.",
+            "Memory and recovery hold for the sizes, rates, capacity and retries that you declare.",
             ""
         },
         exitCodeListHeading = "%nExit codes:%n",
@@ -116,7 +116,11 @@ public final class SimCommand implements Callable<Integer> {
             description = "Lists a dozen built-in scenarios to start from; with --all, every one.")
     private boolean list;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Runs one seed (default: 1; with a limit and without --watch, the seeds 1 to 30).")
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            description =
+                    "Runs one seed (default: 1; with a limit and without --watch, the seeds 1 to 30).")
     private @Nullable String seed;
 
     @Option(
@@ -240,7 +244,11 @@ public final class SimCommand implements Callable<Integer> {
 
     /// A live page, a branch and a saved run are each about one seed.
     private boolean judgesManySeeds(Scenario scenario) {
-        return seed == null && at == null && saveFile == null && !pageOptions.isWatching() && SeedRange.defaultFor(scenario).count() > 1;
+        return seed == null
+                && at == null
+                && saveFile == null
+                && !pageOptions.isWatching()
+                && SeedRange.defaultFor(scenario).count() > 1;
     }
 
     private int runSweep() throws IOException, InterruptedException {
@@ -254,8 +262,7 @@ public final class SimCommand implements Callable<Integer> {
                 "--shrink",
                 "--watch");
         Sweep grid = sweep.toSweep(options.settings());
-        SeedRange range =
-                seeds == null ? SeedRange.DEFAULT : seeds.toRange(1);
+        SeedRange range = seeds == null ? SeedRange.DEFAULT : seeds.toRange(1);
         if (seed != null) range = SeedRange.of(parseSeed(seed), 1);
         List<Variant> variants =
                 grid.variants(
@@ -352,7 +359,8 @@ public final class SimCommand implements Callable<Integer> {
                     "--out would overwrite the input "
                             + scenarioName
                             + ". Name another directory.");
-        if (seeds != null || sweep.isSweep() || isKnownBugComparison()) checkOutputDirectory(seeds != null);
+        if (seeds != null || sweep.isSweep() || isKnownBugComparison())
+            checkOutputDirectory(seeds != null);
         Path parent = saveFile == null ? null : saveFile.toAbsolutePath().getParent();
         if (parent != null
                 && (!Files.isDirectory(parent) || OutputPath.findWriteProblem(parent).isPresent()))

@@ -9,7 +9,6 @@ import hearsay.simulations.report.OutputDirectory;
 import hearsay.simulations.report.SweepReport;
 import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.Variant;
-import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.world.WorldPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -38,8 +37,7 @@ public record SweepRun(
             throws IOException, InterruptedException {
         if (directory.isPresent()) {
             Optional<String> conflict = OutputDirectory.findSummaryConflict(directory.get());
-            if (conflict.isPresent())
-                throw CommandFailedException.usage(conflict.get());
+            if (conflict.isPresent()) throw CommandFailedException.usage(conflict.get());
         }
         Results results =
                 runner.run(

@@ -1,8 +1,5 @@
 package hearsay.simulations.specification;
 
-import hearsay.simulations.console.CommandFailedException;
-import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.console.InterruptHook;
 import hearsay.simulations.console.JsonOption;
@@ -16,6 +13,7 @@ import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.runner.VariantResults;
+import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.sim.ClassPathOption;
 import hearsay.simulations.sim.CriteriaOptions;
 import hearsay.simulations.sim.ScenarioGuard;
@@ -52,7 +50,6 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         mixinStandardHelpOptions = true,
         header = "Tests the rules of Cluster, Sentinel and replication, in virtual time.",
-        
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:each test passed, or failed where it is marked to",
@@ -101,7 +98,8 @@ public final class ProtocolCommand implements Callable<Integer> {
             names = "--seeds",
             paramLabel = SeedsOption.LABEL,
             converter = SeedsOption.Converter.class,
-            description = "Runs each test with this many seeds, or with this range (default: 1, or 30 for a test with a limit).")
+            description =
+                    "Runs each test with this many seeds, or with this range (default: 1, or 30 for a test with a limit).")
     private Optional<SeedsOption> seeds = Optional.empty();
 
     @Option(
@@ -169,7 +167,7 @@ public final class ProtocolCommand implements Callable<Integer> {
 
     private void validateOptions() {
         seeds.ifPresent(chosen -> chosen.checkAgainstSeed(spec));
- int seedCount = seeds.map(SeedsOption::count).orElse(1);
+        int seedCount = seeds.map(SeedsOption::count).orElse(1);
         String error = report.validationError();
         if (baseline != null && serverNames.isEmpty())
             error = "--baseline needs a --server to compare with it.";
@@ -198,7 +196,8 @@ public final class ProtocolCommand implements Callable<Integer> {
 
     private SeedRange seedsFor(Scenario test) {
         if (seeds.isEmpty() && firstSeed == null) return SeedRange.defaultFor(test);
-        return seeds.orElse(SeedsOption.ofCount(1)).toRange(firstSeed != null ? firstSeed : test.seed().orElse(1));
+        return seeds.orElse(SeedsOption.ofCount(1))
+                .toRange(firstSeed != null ? firstSeed : test.seed().orElse(1));
     }
 
     /// @throws InvalidScenarioException naming each test that one of the servers cannot run
@@ -207,7 +206,7 @@ public final class ProtocolCommand implements Callable<Integer> {
         List<InvalidScenarioException.Problem> mistakes = new ArrayList<>();
         for (ProtocolTest test : tests) {
             var scenario = criteria.applyTo(test.scenario());
- SeedRange range = seedsFor(scenario);
+            SeedRange range = seedsFor(scenario);
             try {
                 for (ServerColumn server : servers)
                     runs.add(server.plan(scenario, range, report.isRequested()));
@@ -287,7 +286,7 @@ public final class ProtocolCommand implements Callable<Integer> {
         if (firstSeed != null) arguments.addAll(List.of("--seed", firstSeed.toString()));
         arguments.addAll(criteria.criteria().toArguments());
         seeds.ifPresent(chosen -> arguments.addAll(List.of("--seeds", chosen.toString())));
- arguments.add("--report");
+        arguments.add("--report");
         Verdict verdict = RuleTable.verdictOf(rows, results.verdict(), runs);
         var table = new RuleTable(servers, rows, verdict, command(arguments.stream(), settings));
         return baseline == null ? table : table.judgedByBaseline();

@@ -7,9 +7,7 @@ import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
-import hearsay.simulations.doubt.Doubt.Level;
 import hearsay.simulations.doubt.Doubts;
-import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.runner.LocalSeedRunner;
 import hearsay.simulations.runner.SeedRange;
@@ -91,8 +89,7 @@ public final class RuleRuns {
         } catch (ServerException e) {
             counts.add(e, seed);
             if (seed == seeds.from()) firstEvidence = RunEvidence.of(e);
-            runs.put(
-                    seed, new RuleResult(Status.UNDECIDED, seed, String.valueOf(e.getMessage())));
+            runs.put(seed, new RuleResult(Status.UNDECIDED, seed, String.valueOf(e.getMessage())));
             return LocalSeedRunner.failed(seed, e);
         }
     }
@@ -178,8 +175,7 @@ public final class RuleRuns {
         verdict.limits().forEach(counts::add);
         if (unmet.isEmpty()
                 && (runs.size() < seeds.count()
-                        || Status.of(verdict.outcome()) == Status.UNDECIDED))
-            counts.addUndecided();
+                        || Status.of(verdict.outcome()) == Status.UNDECIDED)) counts.addUndecided();
         return counts;
     }
 

@@ -46,8 +46,7 @@ record RuleTable(List<ServerColumn> servers, List<Row> rows, Verdict verdict, St
             Optional<FailureReport> failure) {
 
         boolean needsEvidence() {
-            return result.status().compareTo(Status.UNDECIDED) >= 0
-                    || outcome() != Outcome.PASSED;
+            return result.status().compareTo(Status.UNDECIDED) >= 0 || outcome() != Outcome.PASSED;
         }
 
         Cell with(FailureReport report) {

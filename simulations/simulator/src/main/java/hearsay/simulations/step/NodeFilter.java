@@ -103,7 +103,8 @@ public record NodeFilter(boolean isNegated, String savedName, TargetSelector tar
                     case TargetSelector.Union _,
                             TargetSelector.In _,
                             TargetSelector.PlaceOf _,
-                            TargetSelector.WithReplicas _ -> true;
+                            TargetSelector.WithReplicas _ ->
+                            true;
                     default -> false;
                 };
         return isGroup && !isNegated && savedName.isEmpty() && !hasQuantifier();

@@ -20,7 +20,6 @@ public record Step(int line, Action action, Optional<KnownFailure> knownFailure)
 
     public sealed interface Action {}
 
-    
     public record Inject(ScheduledFault fault) implements Action {}
 
     /// Sends a command to each selected node.
@@ -166,8 +165,7 @@ public record Step(int line, Action action, Optional<KnownFailure> knownFailure)
         return new Step(
                 line,
                 switch (action) {
-                    case Inject(var fault) ->
-                            new Inject(fault.shiftPorts(offset));
+                    case Inject(var fault) -> new Inject(fault.shiftPorts(offset));
                     case Send(
                                     var nodes,
                                     var command,

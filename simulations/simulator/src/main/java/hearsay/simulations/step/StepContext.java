@@ -1,6 +1,5 @@
 package hearsay.simulations.step;
 
-import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.eventlog.NodeNames;
 import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.fault.Topology;

@@ -279,8 +279,8 @@ public final class Host {
                 : new ByteCount();
     }
 
-    /// Sets the interceptor for the commands of this host's modelled processes. It must call
-    /// the command's own handler.
+    /// Sets the interceptor for the commands of this host's modelled processes. It must call the
+    /// command's own handler.
     public void interceptCalls(Command.Handler interceptor) {
         callInterceptor = interceptor;
     }

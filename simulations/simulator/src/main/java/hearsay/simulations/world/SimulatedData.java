@@ -166,7 +166,10 @@ final class SimulatedData implements DeclaredData {
         try {
             byte[] old = disk.exists(path) ? disk.read(path) : null;
             long inode = disk.inodeNumber(path);
-            undoSave = old == null ? () -> disk.deleteDurably(path) : () -> disk.restoreFile(path, old, inode);
+            undoSave =
+                    old == null
+                            ? () -> disk.deleteDurably(path)
+                            : () -> disk.restoreFile(path, old, inode);
         } catch (IOException _) {
             undoSave = () -> disk.deleteDurably(path);
         }

@@ -101,7 +101,8 @@ final class SimulatedSentinel implements SimulatedProcess, SentinelListener {
                                 FIRST_PID + host.startCount(),
                                 _ -> {},
                                 (_, _) -> {},
-                                DeclaredData.NONE, () -> DataObserver.NONE),
+                                DeclaredData.NONE,
+                                () -> DataObserver.NONE),
                         disk);
         var sentinelWorld =
                 new hearsay.sentinel.actor.SentinelWorld(

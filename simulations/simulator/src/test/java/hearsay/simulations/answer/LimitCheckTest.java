@@ -1,7 +1,7 @@
 package hearsay.simulations.answer;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.check.Evidence;
 import hearsay.simulations.check.MetricId;
@@ -18,7 +18,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class LimitCheckTest {
 
@@ -29,10 +28,14 @@ class LimitCheckTest {
             rows.add(
                     new RunRow(
                             rows.size() + 1,
-                            Outcome.PASSED, false, new Readings(
+                            Outcome.PASSED,
+                            false,
+                            new Readings(
                                     List.of(limit.metric().of(value)), List.of(Evidence.values())),
-                            Optional.empty(), Optional.empty(), List.of()));
- return LimitCheck.of(limit, criteria, rows, values.length);
+                            Optional.empty(),
+                            Optional.empty(),
+                            List.of()));
+        return LimitCheck.of(limit, criteria, rows, values.length);
     }
 
     private static Criteria confident() {
@@ -119,7 +122,8 @@ class LimitCheckTest {
 
     @Test
     void sum_that_reads_like_every_run_is_refused() {
-        assertThatThrownBy(() -> Limit.parse("all availability > 99%")).hasMessageContaining("write sum in place of all");
+        assertThatThrownBy(() -> Limit.parse("all availability > 99%"))
+                .hasMessageContaining("write sum in place of all");
     }
 
     /// The numbers are those of Wilks' tolerance limits.
@@ -187,7 +191,15 @@ class LimitCheckTest {
         var unfinished = Reading.between(Double.NaN, 9000, Double.POSITIVE_INFINITY, "unfinished");
         var readings =
                 new Readings(List.of(limit.metric().of(unfinished)), List.of(Evidence.values()));
-        var row = new RunRow(1, Outcome.PASSED, false, readings, Optional.empty(), Optional.empty(), List.of());
+        var row =
+                new RunRow(
+                        1,
+                        Outcome.PASSED,
+                        false,
+                        readings,
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of());
 
         assertThat(LimitCheck.of(limit, Criteria.NONE, List.of(row), 1).outcome())
                 .isEqualTo(outcome);

@@ -65,7 +65,11 @@ class OutcomeReportIT {
                 OptionalDouble.of(lost),
                 CLIENTS_DESCRIPTION,
                 Optional.empty(),
-                Optional.empty(), List.of(), false, List.of(), verdict,
+                Optional.empty(),
+                List.of(),
+                false,
+                List.of(),
+                verdict,
                 alarms,
                 false,
                 List.of(Evidence.values()),
@@ -130,7 +134,9 @@ class OutcomeReportIT {
         RunSummary run = run(7, 0, 0);
         var sampled = MetricId.AVAILABILITY.of(Reading.between(100, 77, 100, "it is a sample"));
 
-        assertThat(OutcomeReport.findings(List.of(run), List.of(run.toRow(List.of(sampled)))).main())
+        assertThat(
+                        OutcomeReport.findings(List.of(run), List.of(run.toRow(List.of(sampled))))
+                                .main())
                 .noneMatch(sentence -> sentence.contains("No request fails"));
     }
 
@@ -477,6 +483,11 @@ class OutcomeReportIT {
                         MetricId.LOST_WRITES.of(run.lost().orElse(0)));
         return new RunRow(
                 run.seed(),
-                run.verdict().outcome(), run.verdict().hasGap(), run.readings(metrics), Optional.empty(), Optional.empty(), List.of());
+                run.verdict().outcome(),
+                run.verdict().hasGap(),
+                run.readings(metrics),
+                Optional.empty(),
+                Optional.empty(),
+                List.of());
     }
 }

@@ -22,7 +22,6 @@ import hearsay.simulations.scenario.Study;
 import hearsay.simulations.scenario.SyncBuffer;
 import hearsay.tiers.ComputeOnly;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -155,7 +154,8 @@ class StudiesIT {
                 new Criteria(
                         List.of(Limit.parse("worst outage < 2m")),
                         OptionalDouble.empty(),
-                        false, List.of());
+                        false,
+                        List.of());
 
         assertThat(Study.combine(study("down-after"), user).limits())
                 .extracting(Limit::text)
@@ -215,7 +215,8 @@ class StudiesIT {
 
     @Test
     void upgrade_without_data_has_no_limit_on_it() {
-        assertThat(study("upgrade", "data=0").criteria().limits()).noneMatch(limit -> limit.text().contains("declared data"));
+        assertThat(study("upgrade", "data=0").criteria().limits())
+                .noneMatch(limit -> limit.text().contains("declared data"));
     }
 
     @Test
@@ -225,10 +226,17 @@ class StudiesIT {
                                 "\n",
                                 Answer.of(
                                                 ScenarioRun.of(
-                                                        judged(study("node-timeout", "timeout=2s", "restart=8s"), "outage < 1m"),
+                                                        judged(
+                                                                study(
+                                                                        "node-timeout",
+                                                                        "timeout=2s",
+                                                                        "restart=8s"),
+                                                                "outage < 1m"),
                                                         1))
                                         .sentences()))
-                .contains("PASSED WITH HARM", "the study's goal 'worst needless failovers < 1' is missed")
+                .contains(
+                        "PASSED WITH HARM",
+                        "the study's goal 'worst needless failovers < 1' is missed")
                 .doesNotContain("cluster-node-timeout below", "In redis.conf");
     }
 
@@ -255,7 +263,6 @@ class StudiesIT {
 
         assertThat(results.approved())
                 .as(text)
-                
                 .extracting(Candidate::label)
                 .containsExactly(approved);
         assertThat(text.lines()).as(text).hasSizeLessThanOrEqualTo(24);

@@ -79,16 +79,21 @@ class VerdictTest {
 
     @Test
     void fault_after_the_last_request_is_right_for_a_limit_on_the_data() {
-        RunResult run = run("lasts = 3s, workloads = [{ kind = lists, until = 1s }], faults = [{ at = 2s, crash = 7003 }], limits = [\"lost writes = 0\"]");
+        RunResult run =
+                run(
+                        "lasts = 3s, workloads = [{ kind = lists, until = 1s }], faults = [{ at = 2s, crash = 7003 }], limits = [\"lost writes = 0\"]");
 
         assertThat(Verdict.of(run).exitCode()).isZero();
     }
 
     @Test
     void refused_command_is_the_reason_for_an_undecided_verdict() {
-        RunResult run = run(LISTS + "lasts = 2s, faults = [{ at = 1s, send = 7003, command = FLUSHALL }]");
+        RunResult run =
+                run(LISTS + "lasts = 2s, faults = [{ at = 1s, send = 7003, command = FLUSHALL }]");
 
-        assertThat(Answer.of(run).headline().text()).startsWith("UNDECIDED").contains("FLUSHALL", "had no effect", "READONLY", "optional = yes");
+        assertThat(Answer.of(run).headline().text())
+                .startsWith("UNDECIDED")
+                .contains("FLUSHALL", "had no effect", "READONLY", "optional = yes");
     }
 
     @Test

@@ -26,7 +26,8 @@ class AnswerTextTest {
             workloads = [{ kind = sets, rate = ${load} }]
             faults = [{ at = 1s, crash = 7000, for = 1s }]
             """;
-    private static final String LOOSE_LIMIT = "limits = [\"worst outage < 10s\", \"lost writes < 1000\"]";
+    private static final String LOOSE_LIMIT =
+            "limits = [\"worst outage < 10s\", \"lost writes < 1000\"]";
 
     @Test
     void lost_writes_are_in_the_first_line_with_or_without_a_limit() {

@@ -1,6 +1,5 @@
 package hearsay.simulations.runner;
 
-import java.util.OptionalDouble;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.answer.Outcome;
@@ -14,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,7 +59,17 @@ class ExperimentIT {
         assertThat(partial.first().runs()).extracting(SeedResult::seed).containsExactly(7L, 8L);
         assertThat(partial.verdict().gaps()).containsExactly("Only 2 of 3 runs were made.");
 
-        Results resumed = experiment(CALM.withCriteria(new Criteria(List.of(), OptionalDouble.empty(), true, List.of())), List.of(), true).run();
+        Results resumed =
+                experiment(
+                                CALM.withCriteria(
+                                        new Criteria(
+                                                List.of(),
+                                                OptionalDouble.empty(),
+                                                true,
+                                                List.of())),
+                                List.of(),
+                                true)
+                        .run();
 
         assertThat(simulated).containsExactly(9L);
         assertThat(resumed.first().runs())

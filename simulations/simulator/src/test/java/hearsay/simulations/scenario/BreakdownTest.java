@@ -20,7 +20,8 @@ class BreakdownTest {
 
     @Test
     void emptied_shard_fails_any_limit_that_does_not_allow_its_loss() {
-        RunResult run = ScenarioFixture.run(LOAD + "faults = [{ at = 1s, crash = 7000, for = 500ms }]");
+        RunResult run =
+                ScenarioFixture.run(LOAD + "faults = [{ at = 1s, crash = 7000, for = 500ms }]");
 
         assertThat(exceeded(run)).isEmpty();
         assertThat(exceeded(run, "outage < 30s")).containsExactly("the shards' data");
@@ -34,15 +35,18 @@ class BreakdownTest {
 
         assertThat(exceeded(run, "lost writes = 0")).containsExactly("the service's recovery");
         assertThat(exceeded(run, "lost writes = 0", "shards that stay down <= 1")).isEmpty();
-        assertThat(exceeded(run, "shards that stay down = 0")).containsExactly("shards that stay down = 0");
+        assertThat(exceeded(run, "shards that stay down = 0"))
+                .containsExactly("shards that stay down = 0");
     }
 
     private static List<String> exceeded(RunResult run, String... limits) {
         var criteria = Criteria.NONE.withLimits(Stream.of(limits).map(Limit::parse).toList());
-        var variant = Variant.of(run.scenario().withCriteria(criteria), SeedRange.of(run.seed(), 1));
-        return new VariantResults(variant, List.of(SeedResult.of(run))).verdict().limits().stream()
-                .filter(limit -> limit.outcome() != Outcome.PASSED)
-                .map(LimitResult::limit)
-                .toList();
+        var variant =
+                Variant.of(run.scenario().withCriteria(criteria), SeedRange.of(run.seed(), 1));
+        return new VariantResults(variant, List.of(SeedResult.of(run)))
+                .verdict().limits().stream()
+                        .filter(limit -> limit.outcome() != Outcome.PASSED)
+                        .map(LimitResult::limit)
+                        .toList();
     }
 }

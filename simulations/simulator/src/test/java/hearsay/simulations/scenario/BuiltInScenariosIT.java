@@ -18,8 +18,8 @@ class BuiltInScenariosIT {
             Set.of(
                     "atomic-migration-race",
                     "choose-down-after",
- "choose-min-replicas",
- "fork-failover",
+                    "choose-min-replicas",
+                    "fork-failover",
                     "full-sync-loop",
                     "k8s-address-reuse",
                     "k8s-empty-volume",

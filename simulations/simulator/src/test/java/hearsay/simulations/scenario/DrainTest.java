@@ -61,7 +61,7 @@ class DrainTest {
     }
 
     @Test
-    void outage_that_no_request_saw_end_has_no_upper_bound() {
+    void outage_that_only_clients_have_is_followed_to_its_end() {
         var result =
                 ScenarioFixture.run(
                         """

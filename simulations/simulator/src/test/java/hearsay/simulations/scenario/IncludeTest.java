@@ -3,7 +3,6 @@ package hearsay.simulations.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.syntax.FaultRequest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,13 +60,11 @@ class IncludeTest {
                 .hasMessageContaining("test.conf: 2: cannot include 'gone");
     }
 
-    
-
     @Test
     void files_that_each_include_the_next_one_twice_are_refused() throws IOException {
         for (int i = 0; i < 15; i++)
             write(i + ".conf", "include \"%s.conf\"\n".formatted(i + 1).repeat(2));
- write("15.conf", "");
+        write("15.conf", "");
 
         assertThatThrownBy(() -> read("include \"0.conf\""))
                 .hasMessageContaining("more than 1000 includes");
@@ -76,7 +73,8 @@ class IncludeTest {
     @ParameterizedTest
     @ValueSource(strings = {"\"gone.conf\"", "classpath(\"gone.conf\")", "file(\"gone.conf\")"})
     void missing_file_is_an_error(String target) {
-        assertThatThrownBy(() -> read("include " + target)).hasMessageContaining("2: cannot include 'gone.conf'");
+        assertThatThrownBy(() -> read("include " + target))
+                .hasMessageContaining("2: cannot include 'gone.conf'");
     }
 
     @Test

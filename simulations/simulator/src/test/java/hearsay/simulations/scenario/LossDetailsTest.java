@@ -52,7 +52,7 @@ class LossDetailsTest {
         Readings run =
                 run(
                         LOST_PODS.formatted("lost", "sets", "7000")
-                                + "world.sentinels.down-after = 5m");
+                                + "world.sentinels.down-after = 5h");
 
         assertThat(run.of(MetricId.LOST_WRITES).isExact()).isFalse();
         assertThat(run.of(MetricId.STALE_MASTER_WRITES)).isEqualTo(Reading.exact(0));

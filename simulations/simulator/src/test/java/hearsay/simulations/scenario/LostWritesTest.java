@@ -67,7 +67,8 @@ class LostWritesTest {
         assertThat(certain).isPositive();
         assertThat(lost(result)).isEqualTo(Reading.exact(lost(result).seen()));
         assertThat(LostWrites.of(result.history())).hasSizeBetween((int) certain, possible.size());
-        assertThat(lost(result).seen()).isGreaterThan((double) LostWrites.of(result.history()).size());
+        assertThat(lost(result).seen())
+                .isGreaterThan((double) LostWrites.of(result.history()).size());
         assertThat(ScenarioFixture.failedInvariants(result)).isEmpty();
     }
 

@@ -1,12 +1,12 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.answer.LimitResult;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
+import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.InvariantResult;
@@ -306,8 +306,11 @@ class MemoryLimitTest {
                         "world.redis-conf.repl-diskless-sync = no",
                         "world.redis-conf.client-output-buffer-limit = \"replica 4mb 0 0\"");
 
-        assertThat(Verdict.of(result).limits()).extracting(LimitResult::outcome).containsExactly(Outcome.UNDECIDED, Outcome.VIOLATED);
- assertThat(ScenarioFixture.answer(result)).contains("no full sync finished", "above 18 MB", "hard and soft");
+        assertThat(Verdict.of(result).limits())
+                .extracting(LimitResult::outcome)
+                .containsExactly(Outcome.UNDECIDED, Outcome.VIOLATED);
+        assertThat(ScenarioFixture.answer(result))
+                .contains("no full sync finished", "above 18 MB", "hard and soft");
     }
 
     @Test
@@ -328,8 +331,7 @@ class MemoryLimitTest {
                         "world { masters = 2, redis-conf.maxmemory = 1005mb }",
                         "faults = [{ at = 1s, reshard = 7001, slots = 0-99 }]");
 
-        assertThat(ScenarioFixture.answer(result))
-                .contains("reshard was stopped", "OOM command");
+        assertThat(ScenarioFixture.answer(result)).contains("reshard was stopped", "OOM command");
     }
 
     @Test

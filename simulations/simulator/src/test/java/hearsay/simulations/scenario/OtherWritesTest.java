@@ -11,14 +11,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Tests the count of the lost writes that no workload reads back.
 class OtherWritesTest {
 
-    private static final String SINGLE = "world { standalone = yes, replicas = 0 }, lasts = 3s, settles = 1s\n";
+    private static final String SINGLE =
+            "world { standalone = yes, replicas = 0 }, lasts = 3s, settles = 1s\n";
 
     private static Reading lost(RunResult result) {
         return MetricId.LOST_WRITES.read(result.metrics());
     }
 
     private static String send(int millis, int port, String command) {
-        return "{ at = %dms, send = %d, command = \"\"\"%s\"\"\" }\n".formatted(millis, port, command);
+        return "{ at = %dms, send = %d, command = \"\"\"%s\"\"\" }\n"
+                .formatted(millis, port, command);
     }
 
     @ParameterizedTest
@@ -31,7 +33,8 @@ class OtherWritesTest {
                 "appendonly = yes, appendfsync = always | BGREWRITEAOF | 0",
                 "appendonly = yes, appendfsync = always | CONFIG SET appendonly no | 2"
             })
-    void a_restart_loses_the_writes_that_its_files_lack(String settings, String command, int count) {
+    void a_restart_loses_the_writes_that_its_files_lack(
+            String settings, String command, int count) {
         var result =
                 ScenarioFixture.run(
                         SINGLE
@@ -40,7 +43,10 @@ class OtherWritesTest {
                                 + send(500, 7000, command)
                                 + send(1000, 7000, "DEL a")
                                 + send(1100, 7000, "DEL missing")
-                                + send(1200, 7000, "EVAL \"redis.call('INCR', 'b') redis.call('INCR', 'b')\" 0")
+                                + send(
+                                        1200,
+                                        7000,
+                                        "EVAL \"redis.call('INCR', 'b') redis.call('INCR', 'b')\" 0")
                                 + "{ at = 2s, power-cut = 7000, for = 100ms }]");
 
         assertThat(ScenarioFixture.metric(MetricId.ACKNOWLEDGED_WRITES, result)).isEqualTo(3);
@@ -113,11 +119,17 @@ class OtherWritesTest {
 
     /// The key `{b}kept` has two writes, and `{b}gone` has two that end in its deletion.
     @ParameterizedTest
-    @CsvSource({"redis-7.2, 7000, 0", "redis-7.2, 7001, 2", "valkey-9.0, 7000, 0", "valkey-9.0, 7001, 2"})
+    @CsvSource({
+        "redis-7.2, 7000, 0",
+        "redis-7.2, 7001, 2",
+        "valkey-9.0, 7000, 0",
+        "valkey-9.0, 7001, 2"
+    })
     void a_migrated_key_shares_the_fate_of_its_new_master(String version, int emptied, int count) {
         var result =
                 ScenarioFixture.run(
-                        "world { version = %s, replicas = 0, node-timeout = 1s }, lasts = 4s, faults = [".formatted(version)
+                        "world { version = %s, replicas = 0, node-timeout = 1s }, lasts = 4s, faults = ["
+                                        .formatted(version)
                                 + send(100, 7000, "SET {b}kept 1")
                                 + send(200, 7000, "INCR {b}kept")
                                 + send(300, 7000, "SET {b}gone 1")
@@ -133,12 +145,16 @@ class OtherWritesTest {
         var result =
                 ScenarioFixture.run(
                         "world.managed.down-after = 1s, lasts = 3s, faults = ["
-                                + send(100, 7000, "EVAL \"redis.set_repl(redis.REPL_NONE) redis.call('SET', 'a', 1)\" 0")
+                                + send(
+                                        100,
+                                        7000,
+                                        "EVAL \"redis.set_repl(redis.REPL_NONE) redis.call('SET', 'a', 1)\" 0")
                                 + send(200, 7000, "SET b 1")
                                 + "{ at = 1s, failover = master }]");
 
         assertThat(lost(result).high()).isEqualTo(1);
-        assertThat(ScenarioFixture.answer(result)).contains("No write is known to be lost, but up to 1 may be");
+        assertThat(ScenarioFixture.answer(result))
+                .contains("No write is known to be lost, but up to 1 may be");
     }
 
     @Test
@@ -148,7 +164,9 @@ class OtherWritesTest {
                         SINGLE
                                 + "world { data { size = 100mb, keys = 1000 }, redis-conf.maxmemory-policy = allkeys-lru }\n"
                                 + "faults = [%s%s]"
-                                        .formatted(send(100, 7000, "CONFIG SET maxmemory 50mb"), send(1000, 7000, "CONFIG RESETSTAT")));
+                                        .formatted(
+                                                send(100, 7000, "CONFIG SET maxmemory 50mb"),
+                                                send(1000, 7000, "CONFIG RESETSTAT")));
 
         assertThat(ScenarioFixture.metric(MetricId.EVICTED_KEYS, result)).isBetween(500.0, 550.0);
     }

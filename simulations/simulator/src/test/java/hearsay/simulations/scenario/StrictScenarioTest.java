@@ -9,14 +9,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
-import hearsay.simulations.doubt.Doubt.Kind;
-
 import hearsay.simulations.runner.VariantResults;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class StrictScenarioTest {
     private static final String BASE =
@@ -30,7 +25,8 @@ class StrictScenarioTest {
         assertThat(outcomeOf(rejected)).isEqualTo(Outcome.UNDECIDED);
         assertThat(answer(rejected)).contains("Warning (ignored-directive)");
         assertThat(outcomeOf(run(text))).isEqualTo(Outcome.PASSED);
-        assertThat(outcomeOf(run(text + "strict = yes, accept = ignored-directive"))).isEqualTo(Outcome.PASSED);
+        assertThat(outcomeOf(run(text + "strict = yes, accept = ignored-directive")))
+                .isEqualTo(Outcome.PASSED);
     }
 
     @Test
@@ -43,7 +39,11 @@ class StrictScenarioTest {
 
     @Test
     void saved_scenario_keeps_its_strictness_and_optional_faults() {
-        Scenario saved = saveAndLoad(parse(BASE + "strict = yes, accept = [missed-peak, busy-node], faults = [{ at = 1s, crash = 7003, optional = yes }]"));
+        Scenario saved =
+                saveAndLoad(
+                        parse(
+                                BASE
+                                        + "strict = yes, accept = [missed-peak, busy-node], faults = [{ at = 1s, crash = 7003, optional = yes }]"));
 
         assertThat(saved.criteria().toArguments())
                 .containsExactly("--accept=busy-node", "--accept=missed-peak", "--strict=true");
@@ -52,10 +52,13 @@ class StrictScenarioTest {
 
     @Test
     void scenario_of_format_4_keeps_the_meaning_of_its_limits() {
-        Scenario saved = parse(BASE + """
-                format = 4, strict = all, accept = [no-effect, busy-node], conclusive = any, paired-faults = on
-                limits = ["lost writes = 0", "worst failover < 5s", "longest failover < 9s", "all availability > 99%", "p90 outage<1s"]
-                """);
+        Scenario saved =
+                parse(
+                        BASE
+                                + """
+                                format = 4, strict = all, accept = [no-effect, busy-node], conclusive = any, paired-faults = on
+                                limits = ["lost writes = 0", "worst failover < 5s", "longest failover < 9s", "all availability > 99%", "p90 outage<1s"]
+                                """);
 
         assertThat(saveAndLoad(saved).criteria().toArguments())
                 .filteredOn(argument -> !argument.equals("--limit"))

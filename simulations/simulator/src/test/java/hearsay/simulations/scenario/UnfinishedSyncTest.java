@@ -65,7 +65,7 @@ class UnfinishedSyncTest {
     }
 
     @Test
-    void writes_to_a_master_that_still_loads_may_be_lost() {
+    void run_waits_for_a_master_that_still_loads() {
         String text =
                 """
                 world { data.size = 40gb, redis-conf.appendonly = yes }
@@ -74,7 +74,9 @@ class UnfinishedSyncTest {
                 limits = ["worst lost writes = 0"]
                 """;
 
-        assertThat(ScenarioFixture.answer(run(text))).contains("some keys could not be read back");
+        assertThat(ScenarioFixture.answer(run(text)))
+                .containsPattern("refuses writes for 2\\d\\d")
+                .contains("Limit met: worst lost writes = 0");
     }
 
     @Test

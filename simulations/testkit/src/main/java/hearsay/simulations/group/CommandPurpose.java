@@ -31,7 +31,8 @@ enum CommandPurpose {
             Set.of("read", "write", "pubsub", "blocking", "transaction");
     private static final Set<String> MANAGEMENT_CATEGORIES = Set.of("admin", "scripting");
     private static final Pattern STATE_QUERIES =
-            Pattern.compile("ping|wait|waitaof|info|role|config\\|get|cluster\\|(info|nodes|slots|shards|links|replicas)");
+            Pattern.compile(
+                    "ping|wait|waitaof|info|role|config\\|get|cluster\\|(info|nodes|slots|shards|links|replicas)");
 
     static CommandPurpose of(LoggedCommand command) {
         return of(command.command());
@@ -44,7 +45,8 @@ enum CommandPurpose {
         return of(command.fullName()) != HOUSEKEEPING && !command.is(Flag.HEALTH_CHECK);
     }
 
-    /// Returns whether a test's own call only reads data or the state of a node, as GET and INFO do.
+    /// Returns whether a test's own call only reads data or the state of a node, as GET and INFO
+    /// do.
     static boolean isQuery(String... args) {
         Command command = ALL_VERSIONS.lookup(Arguments.of(args));
         if (command == null) return args[0].equalsIgnoreCase("sentinel");

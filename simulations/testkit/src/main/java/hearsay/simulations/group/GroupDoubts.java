@@ -67,7 +67,9 @@ final class GroupDoubts {
                 filter,
                 doubt(
                         Kind.ZERO_COUNT,
-                        script == null ? describeZero(filter, others) : script + " The count was 0."));
+                        script == null
+                                ? describeZero(filter, others)
+                                : script + " The count was 0."));
     }
 
     private static String describeZero(CommandFilter filter, List<String> sent) {

@@ -236,8 +236,8 @@ final class NodeFaultWatch implements FaultWatch {
         return Optional.of(explain(isOnOtherShard));
     }
 
-    /// Returns whether the fault has met commands that do not count as use. The test may have waited
-    /// for those, as for a reconnection or a health check.
+    /// Returns whether the fault has met commands that do not count as use. The test may have
+    /// waited for those, as for a reconnection or a health check.
     private boolean hasMetPossibleUse() {
         if (window.isFull()) return true;
         if (isBetweenNodes())
@@ -292,7 +292,8 @@ final class NodeFaultWatch implements FaultWatch {
                         .filter(node -> formerMasters.contains(node.port()))
                         .allMatch(GroupNode::isResponsive)
                 && !since.isEmpty()
-                && !(hasTestReadData && since.stream().anyMatch(command -> mayWrite(command.command())))
+                && !(hasTestReadData
+                        && since.stream().anyMatch(command -> mayWrite(command.command())))
                 && since.stream()
                         .allMatch(command ->
                                 formerMasters.contains(command.node())

@@ -20,7 +20,7 @@ public interface Experiments {
         LIMIT,
         CONFIDENCE,
         STRICT,
-        
+
         SERVER,
         PARALLEL,
         OUT,

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/// A reason why a test whose assertions have held may not have tested its application. It fails
-/// the test, unless it is a warning or the test accepts its kind.
+/// A reason why a test whose assertions have held may not have tested its application. It fails the
+/// test, unless it is a warning or the test accepts its kind.
 public record TestDoubt(Kind kind, String text) {
 
     /// The kinds of doubt. A kind is a warning only if a correct test and a mistaken one can leave

@@ -64,7 +64,8 @@ final class ExpectedFaults {
     List<TestDoubt> doubts() {
         return expectations.stream()
                 .filter(fault -> !fault.isOptional)
-                .flatMap(fault -> Optional.ofNullable(fault.watch).flatMap(FaultWatch::doubt).stream())
+                .flatMap(fault ->
+                        Optional.ofNullable(fault.watch).flatMap(FaultWatch::doubt).stream())
                 .toList();
     }
 
@@ -94,7 +95,8 @@ final class ExpectedFaults {
     }
 
     /// Like [#takeFailure], for nodes that may not belong to a test. Prints a warning instead,
-    /// unless the program is [judged as a test][Strictness#isJudgedAsTest] or one of the faults is required.
+    /// unless the program is [judged as a test][Strictness#isJudgedAsTest] or one of the faults is
+    /// required.
     @Nullable AssertionError takeFailureOrWarn() {
         List<Expectation> unmet = takeUnmet();
         if (unmet.isEmpty()) return null;

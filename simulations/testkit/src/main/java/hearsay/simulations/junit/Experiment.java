@@ -192,8 +192,6 @@ public final class Experiment {
         return add(Option.ACCEPT, name);
     }
 
-    
-
     /// Runs a real `redis-server` or `valkey-server` in virtual time, on Linux. With several, the
     /// nodes take them in turn. A protocol test takes one, which may also be a version of the
     /// model.

@@ -187,7 +187,9 @@ public final class ManagedPrimary extends NodeSet<RedisNode> {
 
     @Override
     int[] usedPorts() {
-        return IntStream.concat(IntStream.of(group.primaryPort(), group.readerPort()), Arrays.stream(group.ports()))
+        return IntStream.concat(
+                        IntStream.of(group.primaryPort(), group.readerPort()),
+                        Arrays.stream(group.ports()))
                 .toArray();
     }
 

@@ -43,8 +43,8 @@ public final class Results {
         return Stream.concat(replacements.stream(), answer.warnings().stream()).toList();
     }
 
-    /// Returns all doubts, each with its level and name: the reasons for an undecided
-    /// verdict, the warnings, and the assumptions.
+    /// Returns all doubts, each with its level and name: the reasons for an undecided verdict, the
+    /// warnings, and the assumptions.
     public List<String> doubts() {
         return answer.doubts();
     }

@@ -45,8 +45,8 @@ final class ScenarioTests {
                 () -> {
                     Results results = runner.apply(plan);
                     // A protocol test that is not applicable is skipped too.
-                    if (results.verdict() != Verdict.UNDECIDED
-                            || results.knownFailure().isEmpty()) results.assertPassed();
+                    if (results.verdict() != Verdict.UNDECIDED || results.knownFailure().isEmpty())
+                        results.assertPassed();
                     results.knownFailure().ifPresent(Assumptions::abort);
                 });
     }

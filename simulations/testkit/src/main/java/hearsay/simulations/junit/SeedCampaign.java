@@ -83,7 +83,8 @@ final class SeedCampaign {
         acceptsUnfinishedThreads = nodes.accepts(TestDoubt.Kind.UNFINISHED_THREAD);
         var doubts = new ArrayList<TestDoubt>();
         for (TestDoubt doubt : nodes.doubts()) {
-            if (doubt.kind() == TestDoubt.Kind.LATE_RECORDING) codeDoubts.putIfAbsent(doubt.kind(), doubt);
+            if (doubt.kind() == TestDoubt.Kind.LATE_RECORDING)
+                codeDoubts.putIfAbsent(doubt.kind(), doubt);
             else doubts.add(doubt);
         }
         List<TestDoubt> best = bestDoubts;
@@ -128,7 +129,8 @@ final class SeedCampaign {
                         TestDoubt.Kind.UNFINISHED_THREAD,
                         TestDoubt.Kind.UNFINISHED_THREAD.because(
                                 "With seed %s, the threads %s outlived the test and never finished, so their remaining assertions did not run. Join or stop them."
-                                        .formatted(firstSeed + i, run.outcome().unfinishedThreads())));
+                                        .formatted(
+                                                firstSeed + i, run.outcome().unfinishedThreads())));
             faultCount += run.outcome().faultCount();
             elapsed = elapsed.plus(run.outcome().elapsed());
         }

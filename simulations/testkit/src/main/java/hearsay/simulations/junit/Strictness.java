@@ -10,8 +10,8 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Decides whether warnings fail a test, and whether the nodes that a program has started itself are
-/// judged as those of a test.
+/// Decides whether warnings fail a test, and whether the nodes that a program has started itself
+/// are judged as those of a test.
 final class Strictness {
     static final String PROPERTY = "hearsay.strict";
 
@@ -43,8 +43,8 @@ final class Strictness {
                 || parse(System.getProperty(PROPERTY, configuredValue()));
     }
 
-    /// Returns whether a fault that has tested nothing is an error. It is one in a test, which would
-    /// pass falsely. Any other program must ask for that.
+    /// Returns whether a fault that has tested nothing is an error. It is one in a test, which
+    /// would pass falsely. Any other program must ask for that.
     static boolean isJudgedAsTest() {
         return isStrict() || isTestRunning();
     }

@@ -44,7 +44,8 @@ final class DoubtsIT {
 
             assertThat(redis.takeUnappliedFaults()).isNull();
             assertThat(redis.doubts()).hasSize(1);
-            assertThatThrownBy(() -> redis.acceptDoubt("no-app")).hasMessageContaining("other-shard");
+            assertThatThrownBy(() -> redis.acceptDoubt("no-app"))
+                    .hasMessageContaining("other-shard");
         }
     }
 
@@ -116,7 +117,8 @@ final class DoubtsIT {
             assertThat(namesOfDoubts(cluster)).doesNotContain("no-effect");
             cluster.restart(cluster.master(0));
             cluster.awaitReplicated(0);
-            assertThat(takeDoubts(cluster)).containsExactly("no-application", "no-effect", "no-effect");
+            assertThat(takeDoubts(cluster))
+                    .containsExactly("no-application", "no-effect", "no-effect");
         }
     }
 

@@ -3,7 +3,6 @@ package hearsay.simulations.virtual;
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.check.Unit;
 import hearsay.simulations.doubt.Doubt.Kind;
-
 import hearsay.simulations.hosting.Experiments.Argument;
 import hearsay.simulations.hosting.Experiments.Option;
 import hearsay.simulations.hosting.Experiments.Plan;
@@ -164,10 +163,12 @@ record PlannedExperiment(Plan plan) {
                     "%s has %s tests. Name one of them, or call tests()."
                             .formatted(plan.scenario(), tests.size()));
         Scenario written = tests.getFirst().scenario();
- Scenario test = written.withCriteria(written.criteria().with(criteria()));
+        Scenario test = written.withCriteria(written.criteria().with(criteria()));
         var runs =
                 new RuleRuns(
-                        test, server, seeds().orElse(SeedRange.defaultFor(test)),
+                        test,
+                        server,
+                        seeds().orElse(SeedRange.defaultFor(test)),
                         /* needsDiagram= */ false);
         Results results = experimentOf(List.of(runs.variant())).run();
         SortedMap<String, String> settings = settings();
@@ -209,7 +210,8 @@ record PlannedExperiment(Plan plan) {
                 last(Option.CONFIDENCE)
                         .map(Criteria::parseConfidence)
                         .orElse(OptionalDouble.empty()),
-                !all(Option.STRICT).isEmpty(), all(Option.ACCEPT).stream().map(Kind::parseWarning).toList());
+                !all(Option.STRICT).isEmpty(),
+                all(Option.ACCEPT).stream().map(Kind::parseWarning).toList());
     }
 
     private static Limit limitOf(List<String> words) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 /// @param server the value of `--server`
 /// @param isSwept whether only a sweep has the doubt
 record DoubtExample(String text, int seeds, Optional<String> server, boolean isSwept) {
-    /// The file `nodes.txt`. 
+    /// The file `nodes.txt`.
     private static final String NODES =
             """
             0000000000000000000000000000000000000001 10.0.0.1:7001@17001 myself,master - 0 0 1 connected 0-16000
@@ -65,7 +65,9 @@ record DoubtExample(String text, int seeds, Optional<String> server, boolean isS
                             PAIR
                                     + "workloads = [{ kind = sets, until = 1s }], faults = [{ at = 500ms, pause = 7001, for = 10ms }, { at = 1500ms, pause = 7000, for = 10ms }]");
             case INCOMPLETE_OPERATION ->
-                    of(SHARD + "world.kubernetes.budget.max-unavailable = 0, faults = [{ at = 1s, drain = 7000 }]");
+                    of(
+                            SHARD
+                                    + "world.kubernetes.budget.max-unavailable = 0, faults = [{ at = 1s, drain = 7000 }]");
             case INCOMPLETE_COPY, COPIED_INPUT -> of(COPY);
             case HIDDEN_LOSS -> onRealServer(PAIR + EVICTION);
             case UNCHECKED_INVARIANT -> of(PAIR + EVICTION);

@@ -1,6 +1,5 @@
 package hearsay.simulations.virtual;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -19,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,13 +84,19 @@ class DoubtOutputsIT {
 
     @Test
     void sweep_names_the_settings_that_have_a_doubt() throws IOException {
-        var example = new DoubtExample("world.standalone = yes, workloads = [{ kind = sets, rate = 20 }], faults = [{ at = 1s, full-disk = 7000, for = 500ms }]", 1, Optional.empty(), false);
+        var example =
+                new DoubtExample(
+                        "world.standalone = yes, workloads = [{ kind = sets, rate = 20 }], faults = [{ at = 1s, full-disk = 7000, for = 500ms }]",
+                        1,
+                        Optional.empty(),
+                        false);
         List<Object> file = List.of(example.writeTo(directory));
 
         CommandOutput output =
                 run(new SimCommand(), file, "--seeds=1", "--sweep=appendonly=yes,no");
 
-        assertThat(find(Kind.MISSING_FAULT, output).text()).endsWith("This applies to appendonly=no.");
+        assertThat(find(Kind.MISSING_FAULT, output).text())
+                .endsWith("This applies to appendonly=no.");
     }
 
     @Test
@@ -120,9 +126,13 @@ class DoubtOutputsIT {
     @Test
     void protocol_test_names_a_development_build() throws IOException {
         DoubtExample example = DoubtExample.of(Kind.REAL_SERVERS);
-        var options = List.<Object>of(example.writeTo(directory), "--server=" + example.server().orElseThrow() + "@255.255.255");
+        var options =
+                List.<Object>of(
+                        example.writeTo(directory),
+                        "--server=" + example.server().orElseThrow() + "@255.255.255");
 
-        assertThat(run(new ProtocolCommand(), options, "--all").text()).contains("is a development build");
+        assertThat(run(new ProtocolCommand(), options, "--all").text())
+                .contains("is a development build");
     }
 
     private void assertInProtocolTest(Kind kind, List<Object> options) throws IOException {
@@ -139,7 +149,8 @@ class DoubtOutputsIT {
         JsonNode page = CommandOutput.readPage(page());
         for (String shown : List.of(output.text(), page.path("overall").toString())) {
             // The verdict and the table of limits state what is undecided, in their own words.
-            if (doubt.kind() == Kind.UNDECIDED_LIMIT || doubt.kind() == Kind.UNDECIDED_CHECK) assertThat(shown).containsIgnoringCase("undecided");
+            if (doubt.kind() == Kind.UNDECIDED_LIMIT || doubt.kind() == Kind.UNDECIDED_CHECK)
+                assertThat(shown).containsIgnoringCase("undecided");
             else assertThat(shown).containsIgnoringCase(doubt.text().replaceFirst("\\.$", ""));
         }
         assertThat(doubtsOf(output.json())).contains(doubt).isEqualTo(doubtsOf(page));

@@ -70,7 +70,8 @@ class ExperimentContractIT {
                 "step|never = elected",
                 "steps = [{ crash = 7000 }, { never = elected, for = 9s }]"),
         PARTLY_MISSED(Outcome.UNDECIDED, "pause", RARE_FAULT.formatted("")),
-        PARTLY_MISSED_BUT_OPTIONAL(Outcome.PASSED, "(?i)passed|holds", RARE_FAULT.formatted(", optional = yes"));
+        PARTLY_MISSED_BUT_OPTIONAL(
+                Outcome.PASSED, "(?i)passed|holds", RARE_FAULT.formatted(", optional = yes"));
 
         final Outcome outcome;
         final String words;
@@ -152,7 +153,13 @@ class ExperimentContractIT {
         assertAll(
                 input,
                 CommandOutput.of(
-                        new SimCommand(), write(input), "--seed=1", "--out", out(), "--report", page()));
+                        new SimCommand(),
+                        write(input),
+                        "--seed=1",
+                        "--out",
+                        out(),
+                        "--report",
+                        page()));
         assertAll(input, CommandOutput.of(new ReplayCommand(), out(), "--report", page()));
     }
 
@@ -270,7 +277,8 @@ class ExperimentContractIT {
                                         "museum/offset-zero",
                                         "--seeds=1",
                                         "--confidence=95%")
-                                .exitCode()).isEqualTo(4);
+                                .exitCode())
+                .isEqualTo(4);
         assertThatThrownBy(Experiment.of("museum/offset-zero")::run)
                 .hasMessageContaining("An exhibit compares");
     }

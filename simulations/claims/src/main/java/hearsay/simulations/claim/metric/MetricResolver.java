@@ -1,10 +1,10 @@
 package hearsay.simulations.claim.metric;
 
-import hearsay.simulations.scenario.OldWords;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.StandardMetrics;
 import hearsay.simulations.check.Unit;
 import hearsay.simulations.limit.Aggregate;
+import hearsay.simulations.scenario.OldWords;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -5,6 +5,7 @@ import hearsay.simulations.clients.input.Keywords;
 import hearsay.simulations.clients.input.Resources;
 import hearsay.simulations.clients.situation.Situation;
 import hearsay.simulations.clients.verdict.Finding;
+import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.fault.Topology;
 import hearsay.simulations.syntax.ScenarioSection;
 import hearsay.simulations.text.InputException;
@@ -42,10 +43,9 @@ public final class Manifests {
 
     public static Manifest builtIn(String name) {
         if (!builtInNames(true).contains(name))
-            throw new InputException(
-                    name,
-                    "is not a known client; expected one of %s, or --driver COMMAND"
-                            .formatted(String.join(", ", builtInNames(true))));
+            throw CommandFailedException.usage(
+                    "%s is not a known client; expected one of %s, or --driver COMMAND"
+                            .formatted(name, String.join(", ", builtInNames(true))));
         String directory = DIRECTORY + "/" + name + "/";
         return InputFiles.read(
                 Resources.read(directory + FILE_NAME),

@@ -25,7 +25,7 @@ public final class InputFiles {
             var parsed = new HoconReader().parse(text, source);
             HoconLimits.requireSmallExpansion(parsed, parsed, source);
             var config = parsed.resolve(ConfigResolveOptions.noSystem());
-            
+
             T result = readAll(new ScenarioSection(config.root(), errors), reader);
             errors.throwIfAny();
             return result;

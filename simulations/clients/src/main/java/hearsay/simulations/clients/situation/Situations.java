@@ -2,6 +2,7 @@ package hearsay.simulations.clients.situation;
 
 import hearsay.simulations.clients.input.Keywords;
 import hearsay.simulations.clients.input.Resources;
+import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.text.InputException;
 import hearsay.simulations.text.TextFileReader;
 import java.nio.file.Path;
@@ -58,9 +59,9 @@ public final class Situations {
                         .map(Situations::builtIn)
                         .toList();
         if (!matches.isEmpty()) return matches;
-        throw new InputException(
-                argument,
-                "matches no situation; expected a name from --list, a glob pattern or a .conf file");
+        throw CommandFailedException.usage(
+                argument
+                        + " matches no situation; expected a name from --list, a glob pattern or a .conf file");
     }
 
     private static Situation builtIn(String name) {

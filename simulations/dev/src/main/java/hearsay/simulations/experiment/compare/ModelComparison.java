@@ -70,8 +70,7 @@ record ModelComparison(List<ComparedRun> model, List<ComparedRun> real) {
         return model.stream()
                 .map(run -> run.result().verdict())
                 .anyMatch(run ->
-                        Stream.of( Kind.IGNORED_DIRECTIVE, Kind.BUSY_NODE)
-                                .anyMatch(run::has));
+                        Stream.of(Kind.IGNORED_DIRECTIVE, Kind.BUSY_NODE).anyMatch(run::has));
     }
 
     private List<String> differences(double significance) {

@@ -5,8 +5,8 @@ import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.concurrent.locks.ReentrantLock;
 
 /// Lets a simulated thread take a lock that real threads use too, such as the one behind
-/// `System.out` in a build tool. It waits for a real owner in real time, without ending its turn
-/// or joining the lock's queue, so that the wait leaves no trace in the history.
+/// `System.out` in a build tool. It waits for a real owner in real time, without ending its turn or
+/// joining the lock's queue, so that the wait leaves no trace in the history.
 public final class SharedLocks {
 
     private static final long POLL_NANOS = 100_000;
