@@ -164,7 +164,7 @@ public final class WriteRecorder {
     }
 
     private static boolean isMigration(Call call) {
-        return call.command().is(Flag.ASKING) || call.command().name().equals("migrate");
+        return call.command().is(Flag.ASKING) || call.command().fullName().equals("migrate");
     }
 
     private void onClientWrite(Call call, Origin origin) {

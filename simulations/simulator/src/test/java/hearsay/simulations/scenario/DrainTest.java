@@ -72,7 +72,8 @@ class DrainTest {
                         """);
 
         assertThat(result.shards().failovers()).hasSize(1);
-        assertThat(result.service().ranges().getFirst().downtime().longest().high()).isInfinite();
+        assertThat(result.service().ranges().getFirst().downtime().longest().high())
+                .isBetween(4_000.0, 62_000.0);
     }
 
     @Test
