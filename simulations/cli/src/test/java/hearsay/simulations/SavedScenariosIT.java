@@ -118,7 +118,7 @@ class SavedScenariosIT {
         Path saved = directory.resolve("saved.conf");
         CliResult.run("sim", OLDER.resolve("any-replica.conf").toString(), "--save=" + saved)
                 .assertSuccess();
-        assertThat(saved).content().startsWith("format = 4\n").contains("node = \"any replica\"");
+        assertThat(saved).content().startsWith("format = 5\n").contains("node = \"any replica\"");
 
         var later =
                 CliResult.run("sim", write("later.conf", "format = 99\nnew-key = 1").toString());
@@ -133,7 +133,7 @@ class SavedScenariosIT {
 
         assertThat(CliResult.run("replay", file).assertSuccess()).contains("Limit not judged: p90");
         assertThat(CliResult.run("replay", file, "--limit", "p90 outage < 1s").exitCode())
-                .isEqualTo(2);
+                .isEqualTo(4);
     }
 
     private static void assertNeedsEach(Path path) {

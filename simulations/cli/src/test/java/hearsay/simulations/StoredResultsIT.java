@@ -44,7 +44,11 @@ class StoredResultsIT {
         assertThat(replay.optJSONArray("steps", new JSONArray()))
                 .hasSameSizeAs(stored.optJSONArray("steps", new JSONArray()));
         assertThat(valuesOf(replay, "limits", "limit"))
-                .isEqualTo(valuesOf(stored, "limits", "limit"));
+                .isEqualTo(
+                        valuesOf(stored, "limits", "limit").stream()
+                                .map(limit ->
+                                        limit.toString().replace("failover", "first failover"))
+                                .toList());
     }
 
     private static List<String> valuesOf(JSONObject json, String array, String field) {
@@ -60,7 +64,8 @@ class StoredResultsIT {
         Path notes = Files.writeString(directory.resolve("notes.txt"), "mine");
         String scenario = StoredData.path("results/428715858/story.conf").toString();
 
-        CliResult.run("sim", scenario, "--second-runs=0", "--out=" + directory).assertSuccess();
+        CliResult.run("sim", scenario, "--seed=1", "--second-runs=0", "--out=" + directory)
+                .assertSuccess();
 
         assertThat(directory.toFile().list()).contains("events.txt").doesNotContain("diary.txt");
         assertThat(notes).hasContent("mine");

@@ -180,6 +180,7 @@ public final class ClaimsCommand implements Callable<Integer> {
 
     private static Outcome judge(ClaimOutcome outcome) {
         if (outcome.isAsExpected()) return Outcome.PASSED;
+        if (outcome.verdictOfRuns().outcome() == Outcome.VIOLATED) return Outcome.VIOLATED;
         return outcome.gaps().isEmpty() && outcome.isDecided()
                 ? Outcome.VIOLATED
                 : Outcome.UNDECIDED;

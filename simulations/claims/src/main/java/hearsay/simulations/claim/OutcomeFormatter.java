@@ -1,5 +1,6 @@
 package hearsay.simulations.claim;
 
+import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.console.Table;
@@ -41,7 +42,11 @@ final class OutcomeFormatter {
 
     /// Returns the verdict as a sentence, such as `That holds.`
     static String verdictSentence(ClaimOutcome outcome) {
-        if (!outcome.gaps().isEmpty()) return "Undecided: " + String.join(" ", outcome.gaps());
+        if (!outcome.gaps().isEmpty())
+            return (outcome.verdictOfRuns().outcome() == Outcome.VIOLATED
+                            ? "Failed: "
+                            : "Undecided: ")
+                    + String.join(" ", outcome.gaps());
         if (!outcome.isDecided()) return "Undecided: no run of a trial measured its metric.";
         if (outcome.isAsExpected())
             return outcome.verdict() == ClaimVerdict.WRONG

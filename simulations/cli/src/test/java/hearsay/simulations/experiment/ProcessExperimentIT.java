@@ -125,25 +125,25 @@ class ProcessExperimentIT {
         assertThat(run("run", "pause-mastr"))
                 .contains("pause-mastr", "pause-master")
                 .endsWith("exit 64");
-        assertThat(run("run", "pause-master", "--set", "paus=1s")).endsWith("exit 64");
+        assertThat(run("run", "pause-master", "--set", "paus=1s")).endsWith("exit 2");
         assertThat(run("run", "pause-master", "--on", "moon"))
                 .contains(
                         "--on must be virtual, jvms, redis-server, mixed, network or network-jvms, but was 'moon'.")
-                .endsWith("exit 64");
+                .endsWith("exit 2");
         assertThat(run("run", "pause-master", "--on", "virtual,moon"))
                 .contains(
                         "--on must be virtual, jvms, redis-server, mixed, network or network-jvms, but was 'moon'.")
-                .endsWith("exit 64");
+                .endsWith("exit 2");
         assertThat(run("run", "pause-master", "--on", "virtual", "--seeds", "5", "--runs", "2"))
                 .contains("--runs does not apply to --seeds")
-                .endsWith("exit 64");
+                .endsWith("exit 2");
         assertThat(run("run", "sentinel-failover.conf", "--on", "virtual,mixed"))
                 .contains("it needs Sentinels")
                 .endsWith("exit 64");
         assertThat(run("run", "pause-master", "--runs", "0"))
                 .contains("'--runs': must be at least 1, but was 0")
-                .endsWith("exit 64");
-        assertThat(run("run")).contains("Missing the scenario").endsWith("exit 64");
+                .endsWith("exit 2");
+        assertThat(run("run")).contains("Missing the scenario").endsWith("exit 2");
     }
 
     private static String run(String... arguments) {

@@ -6,6 +6,7 @@ import hearsay.simulations.JsonResult;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,7 +17,7 @@ final class Cli {
     /// A command makes second runs only if it has this option.
     static final String SECOND_RUNS = "--second-runs";
 
-    private static final int INVALID_FILE = 64;
+    private static final Set<Integer> REFUSALS = Set.of(2, 64);
     private static final int SENT_COLUMN = 5;
 
     /// Hearsay has refused a scenario as invalid.
@@ -113,7 +114,7 @@ final class Cli {
     }
 
     private static RuntimeException toException(JsonResult result) {
-        return result.exitCode() == INVALID_FILE
+        return REFUSALS.contains(result.exitCode())
                 ? new RefusedException(result.errors())
                 : new IllegalStateException(result.errors());
     }

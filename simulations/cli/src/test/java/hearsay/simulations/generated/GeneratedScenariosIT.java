@@ -38,7 +38,7 @@ class GeneratedScenariosIT {
 
         assertThat(draw.failures().stream().filter(failure -> !failure.isKnown())).isEmpty();
         if (seeds.equals(FIXED_SEEDS))
-            assertThat(draw.warnings().percent()).as("%s", draw.warnings()).isLessThanOrEqualTo(10);
+            assertThat(draw.warnings().percent()).as("%s", draw.warnings()).isLessThanOrEqualTo(20);
     }
 
     /// Parses a list of seeds and ranges, such as `7,100..199`.

@@ -157,6 +157,7 @@ final class ReferenceRun {
             var isLost = isLostByNode.get(write.node());
             // A client that waits would not have sent the writes that piled up in a stall.
             if (!write.isWrite() || isLost == null || write.end() - write.start() > 0.1) continue;
+            if (reference.failedInWait(write)) continue;
             var before = isLost.floorEntry(write.end());
             var after = isLost.ceilingEntry(write.end());
             if (before != null && after != null && before.getValue() && after.getValue()) count++;

@@ -160,7 +160,8 @@ record WriteScenario(String version, List<String> settings, List<Write> writes) 
     }
 
     static String send(int millis, String target, String command) {
-        return "{ at = %dms, send = %s, command = %s, optional = yes }".formatted(millis, target, JSONObject.quote(command));
+        return "{ at = %dms, send = %s, command = %s, optional = yes }"
+                .formatted(millis, target, JSONObject.quote(command));
     }
 
     /// Returns the text of the scenario file.
@@ -171,7 +172,8 @@ record WriteScenario(String version, List<String> settings, List<Write> writes) 
         lines.add("world.version = " + version + ", world.redis-conf.repl-diskless-sync-delay = 0");
         List<String> faults = new ArrayList<>();
         for (String entry : settings)
-            if (entry.startsWith("fault")) faults.add("{ " + Draft.valueOf(entry) + ", optional = yes }");
+            if (entry.startsWith("fault"))
+                faults.add("{ " + Draft.valueOf(entry) + ", optional = yes }");
             else lines.add(entry);
         for (Write write : writes)
             if (write.isTransaction) lines.add(formatTransaction(write));

@@ -63,16 +63,16 @@ class SweepIT {
             textBlock =
                     """
                                     0  | most outage < 5s      | workloads = [{ kind = counters, rate = 30, clients = 1, connection.library = hearsay }]
-                    2  | most outage < 5s      | seed = 1
+                    4  | most outage < 5s      | seed = 1
                                     1  | most outage < 500ms   | seed = 1
                                     1  | most outage < 5s      | limits = ["least availability = 100%"]
-                                    2  | p99 outage < 5s       | seed = 1
-                                    2  | most outage < 5s      | workloads = []
-                                    2  | most lost acknowledged writes = 0 | workloads = []
+                                    4  | p99 outage < 5s       | seed = 1
+                                    4  | most outage < 5s      | workloads = []
+                                    4  | most lost acknowledged writes = 0 | workloads = []
                     1  | most outage < 1h      | world.replicas = 0
                                     1  | most failover < 1h    | world.replicas = 0
-                                    64 | most outag < 5s       | seed = 1
-                                    64 | most failovers < 5s   | seed = 1
+                                    2  | most outag < 5s       | seed = 1
+                                    2  | most failovers < 5s   | seed = 1
                     """)
     void limit_decides_the_exit_code(int exitCode, String limit, String extraText)
             throws IOException {
@@ -134,7 +134,7 @@ class SweepIT {
     void invalid_sweep_is_refused_before_any_run(String sweep) throws IOException {
         Output output = sim("", "--sweep", sweep);
 
-        assertThat(output.exitCode).isEqualTo(64);
+        assertThat(output.exitCode).isEqualTo(2);
         assertThat(output.errors).doesNotContain("runs to do");
     }
 

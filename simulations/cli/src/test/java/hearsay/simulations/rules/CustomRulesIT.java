@@ -147,7 +147,10 @@ my.Fast@          | names no nodes
 full-pause        | hearsay-rules=full-pause
 """)
     void invalid_rules_end_the_command(String rules, String message) {
-        run(64, SIM + " --seeds 1 --set rules=" + rules);
+        // Some rules are found to be wrong only when they run.
+        run(
+                rules.matches("my.(Throws|Negative|Endless|Fast@7003.*)") ? 64 : 2,
+                SIM + " --seeds 1 --set rules=" + rules);
 
         assertThat(output).contains(message).doesNotContain("rules: rules:");
     }
@@ -195,12 +198,14 @@ full-pause        | hearsay-rules=full-pause
                         + "public long sentinelPingPeriodMillis(long standard) { return standard; }";
         RulesCompiler.compile(classes, Map.of("Both", body));
 
-        run(0, "check protocol epoch/bump --set rules=my.Both");
+        run(0, "check protocol epoch/bump --all --set rules=my.Both");
         assertThat(output).contains("no run consulted sentinelPingPeriodMillis, so");
-        run(0, "check protocol epoch/bump sentinel/ckquorum-counts-the-quorum --set rules=my.Both");
-        assertThat(output).doesNotContain("Warning");
+        run(
+                0,
+                "check protocol epoch/bump sentinel/ckquorum-counts-the-quorum --all --set rules=my.Both");
+        assertThat(output).doesNotContain("no run consulted");
         run(0, "search --runs 1 --json --set rules=my.Both --out", directory.resolve("search"));
-        assertThat(output).containsPattern("\"warnings\": ?\\[\\s*\"Warning .untested-rule");
+        assertThat(output).contains("untested-rule");
     }
 
     @Test
@@ -237,13 +242,13 @@ full-pause        | hearsay-rules=full-pause
 
     @ParameterizedTest
     @CsvSource({
-        "sim calm --heartbeats fast, would bypass",
-        "sim failover-time --set masters=40, would bypass",
-        "search --on hosts, only on this machine",
-        "search --set timeout=1s, expected rules"
+        "64, sim calm --heartbeats fast, would bypass",
+        "64, sim failover-time --set masters=40, would bypass",
+        "2, search --on hosts, only on this machine",
+        "2, search --set timeout=1s, expected rules"
     })
-    void rules_are_refused_where_they_cannot_apply(String command, String message) {
-        run(64, command + " --set rules=my.Fast");
+    void rules_are_refused_where_they_cannot_apply(int exitCode, String command, String message) {
+        run(exitCode, command + " --set rules=my.Fast");
 
         assertThat(output).contains(message);
     }

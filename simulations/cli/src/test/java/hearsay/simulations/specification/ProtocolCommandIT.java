@@ -296,8 +296,8 @@ class ProtocolCommandIT {
 
         assertThat(check(test, "--server", server("valkey-9.1"))).isEqualTo(1);
         assertThat(check(test, "--server", server("valkey-9.1") + "@9.0.3")).isZero();
-        assertThat(check(test, "--server", server("valkey-9.1") + "@9")).isEqualTo(64);
-        assertThat(check(test, "--server", "model@9.0.3")).isEqualTo(64);
+        assertThat(check(test, "--server", server("valkey-9.1") + "@9")).isEqualTo(2);
+        assertThat(check(test, "--server", "model@9.0.3")).isEqualTo(2);
     }
 
     @Test
@@ -394,17 +394,17 @@ class ProtocolCommandIT {
     }
 
     @Test
-    void caveats_of_a_passing_test_are_printed() throws IOException {
+    void warnings_of_a_passing_test_are_printed() throws IOException {
         Files.writeString(
                 directory.resolve("a.conf"),
                 HEAD
-                        + "world.capacity.durations.keys = 9s, steps = [{ never = elected, for = 1s }]");
+                        + "world.redis-conf.tcp-keepalive = 5, steps = [{ never = elected, for = 1s }]");
         Files.writeString(
                 directory.resolve("b.conf"), HEAD + "steps = [{ never = elected, for = 1s }]");
 
         assertThat(check(directory)).isZero();
         assertThat(output.toString())
-                .contains("The duration of 'keys' had no effect", "PASSED WITH A WARNING");
+                .contains("The model ignores tcp-keepalive", "PASSED WITH A WARNING");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package hearsay.simulations.run;
 
-import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
@@ -230,11 +229,7 @@ public final class ScenarioExperiment {
 
     private static String summary(RunResult result) {
         Verdict verdict = Verdict.of(result);
-        var line =
-                new StringBuilder(
-                        verdict.outcome() == Outcome.UNDECIDED && verdict.hasGap()
-                                ? "undecided"
-                                : verdict.counts());
+        var line = new StringBuilder(verdict.hasGap() ? "undecided" : verdict.counts());
         for (Metric metric : result.metrics())
             if (metric.wasSeen() && PER_RUN_METRICS.contains(metric.id()))
                 line.append("; ").append(metric);

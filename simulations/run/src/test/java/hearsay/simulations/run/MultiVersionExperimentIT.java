@@ -49,15 +49,15 @@ class MultiVersionExperimentIT {
 
     @Test
     void rejects_invalid_version_options() {
-        assertThat(run("failover-time", "--version", "redis-7.2,redis-9")).isEqualTo(64);
+        assertThat(run("failover-time", "--version", "redis-7.2,redis-9")).isEqualTo(2);
         assertThat(output.toString())
                 .contains(
                         "Unknown version 'redis-9'; expected one of redis-7.2, redis-7.4, redis-8.4, valkey-8.0,"
                                 + " valkey-8.1, valkey-9.0, valkey-9.1, redis-7.2.6,");
-        assertThat(run("failover-time", "--version", "valkey-9.0")).isEqualTo(64);
+        assertThat(run("failover-time", "--version", "valkey-9.0")).isEqualTo(2);
         assertThat(output.toString()).contains("--version needs at least two");
         assertThat(run("failover-time", "--version", "redis-7.2,valkey-9.0", "--on", "jvms"))
-                .isEqualTo(64);
+                .isEqualTo(2);
         assertThat(output.toString()).contains("--version runs in virtual time");
     }
 

@@ -1,6 +1,5 @@
 package hearsay.simulations.answer;
 
-import java.util.EnumSet;
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.LostWrites;
 import hearsay.simulations.check.Operation;
@@ -11,6 +10,7 @@ import hearsay.simulations.serverlog.ServerEvent;
 import hearsay.simulations.shard.ShardHistory;
 import hearsay.simulations.status.Durability;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -61,24 +61,36 @@ final class EmptyRestartDetector {
         List<Operation> lost = LostWrites.of(result.history());
         return restarts.stream()
                 .anyMatch(restart ->
-                        (hasLost(restart, lost) && !keepsFirstWrite(restart, result.history(), lost))
-                                || (hasLostOtherWrites(restart, result.history()) && !hasSaved(restart, result)));
+                        (hasLost(restart, lost)
+                                        && !keepsFirstWrite(restart, result.history(), lost))
+                                || (hasLostOtherWrites(restart, result.history())
+                                        && !hasSaved(restart, result)));
     }
 
     /// Looks at the writes of workers and of the scenario, which the history lacks.
     private static boolean hasLostOtherWrites(Restart restart, History history) {
         return history.otherWrites().stream()
-                .flatMap(writes -> writes.lost().stream())
-                .filter(write -> write.node().equals(restart.node) && write.nanos() <= restart.crashedNanos)
-                .count() >= MIN_LOST_WRITES;
+                        .flatMap(writes -> writes.lost().stream())
+                        .filter(write ->
+                                write.node().equals(restart.node)
+                                        && write.nanos() <= restart.crashedNanos)
+                        .count()
+                >= MIN_LOST_WRITES;
     }
 
     private static boolean hasSaved(Restart restart, RunResult result) {
-        var saves = EnumSet.of(ServerEvent.SAVE_FINISHED, ServerEvent.FINAL_SAVE_STARTED, ServerEvent.FULL_SYNC_LOADED);
+        var saves =
+                EnumSet.of(
+                        ServerEvent.SAVE_FINISHED,
+                        ServerEvent.FINAL_SAVE_STARTED,
+                        ServerEvent.FULL_SYNC_LOADED);
         return hasAof(result, restart.node)
                 || result.eventLog().entries().stream()
-                        .filter(entry -> entry.isFrom(restart.node) && entry.nanos() <= restart.crashedNanos)
-                        .anyMatch(entry -> result.clock().nanos(entry.nanos()) >= 0 && saves.contains(entry.serverEvent()));
+                        .filter(entry ->
+                                entry.isFrom(restart.node) && entry.nanos() <= restart.crashedNanos)
+                        .anyMatch(entry ->
+                                result.clock().nanos(entry.nanos()) >= 0
+                                        && saves.contains(entry.serverEvent()));
     }
 
     private static boolean keepsFirstWrite(Restart restart, History history, List<Operation> lost) {

@@ -111,8 +111,7 @@ public record Headline(Tone tone, String label, String reason) {
 
     /// Returns the reason for an outcome other than [Outcome#PASSED].
     public static String explainFailure(Verdict verdict) {
-        if (verdict.outcome() == Outcome.UNDECIDED && verdict.hasGap())
-            return verdict.gaps().getFirst();
+        if (verdict.hasGap()) return verdict.gaps().getFirst();
         for (InvariantResult failure : verdict.failures())
             if (failure instanceof InvariantResult.Violated step
                     && step.invariant().equals(Invariants.STEPS)) return firstLineOf(step.text());
@@ -128,9 +127,8 @@ public record Headline(Tone tone, String label, String reason) {
     /// Returns the limit that the headline gives as its reason.
     static Optional<LimitResult> decidingLimit(Verdict verdict) {
         Outcome outcome = verdict.outcome();
-        if (outcome == Outcome.PASSED
-                || !verdict.violated().isEmpty()
-                || (outcome == Outcome.UNDECIDED && verdict.hasGap())) return Optional.empty();
+        if (outcome == Outcome.PASSED || !verdict.violated().isEmpty() || verdict.hasGap())
+            return Optional.empty();
         return verdict.limits().stream().filter(limit -> limit.outcome() == outcome).findFirst();
     }
 

@@ -112,7 +112,20 @@ public record RunSummary(
     }
 
     public List<Breakdown> breakdowns() {
-        return Stream.of(Breakdown.values()).filter(each -> each.occursIn(this)).toList();
+        return Stream.of(Breakdown.values()).filter(this::has).toList();
+    }
+
+    private boolean has(Breakdown breakdown) {
+        return switch (breakdown) {
+            case LOST_DATA_SET -> has(Harm.Kind.LOST_DATA_SET);
+            case EMPTIED_SHARD -> hasEmptiedShard && !has(Harm.Kind.LOST_DATA_SET);
+            case NO_RECOVERY -> has(Harm.Kind.ENDLESS_OUTAGE);
+            case SYNC_LOOP -> has(Harm.Kind.SYNC_LOOP);
+        };
+    }
+
+    private boolean has(Harm.Kind kind) {
+        return harms.stream().anyMatch(harm -> harm.kind() == kind);
     }
 
     RunRow toRow(List<Metric> metrics) {

@@ -45,6 +45,9 @@ final class ScenarioDoubts {
         found.judgeUnobservedFaults();
         found.addLibraries();
         found.dropWhollyUntestedRules();
+        // One more check cannot change a violation.
+        if (all.outcome() == Outcome.VIOLATED)
+            found.doubts.removeIf(doubt -> doubt.kind() == Kind.UNCHECKED_INVARIANT);
         return found.doubts;
     }
 

@@ -181,7 +181,7 @@ public record Verdict(
         StandInLimit.check(scenario).ifPresent(results::add);
         if (!criteria.limits().isEmpty() || !results.isEmpty())
             for (Breakdown breakdown : Breakdown.values())
-                breakdown.check(criteria.limits(), rows).ifPresent(results::add);
+                BreakdownCheck.check(breakdown, criteria.limits(), rows).ifPresent(results::add);
         results.replaceAll(result ->
                 settlement.objectionTo(result.limit()).map(result::undecidedIfMet).orElse(result));
         return results;
@@ -307,9 +307,10 @@ public record Verdict(
         return doubts(Level.WARNING).stream().map(Doubt::describe).toList();
     }
 
-    /// Returns whether the runs have tried something other than what was asked.
+    /// Returns whether the runs are undecided because they have tried something other than what was
+    /// asked. A violation counts whatever else they lacked.
     public boolean hasGap() {
-        return !Doubts.gaps(doubts).isEmpty();
+        return !Doubts.gaps(doubts).isEmpty() && outcome() == Outcome.UNDECIDED;
     }
 
     /// Returns a sentence for each thing that the runs were to try, but did not.

@@ -100,7 +100,8 @@ public final class MemoryResults {
             doubts.add(
                     Kind.MISSED_PEAK.of(
                             "A run had no snapshot that took time, so it does not show the memory that a save or a full sync needs. Add a fault that sends BGSAVE."));
-        if (!memory.rising().isEmpty())
+        // Without a limit on the memory, its peak decides nothing.
+        if (world.limitsMemory() && !memory.rising().isEmpty())
             doubts.add(
                     Kind.MISSED_PEAK.of(
                             "A run ended while memory was still rising, so its peak would be higher. Raise lasts."));

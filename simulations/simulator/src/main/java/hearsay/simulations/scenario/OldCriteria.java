@@ -13,6 +13,12 @@ final class OldCriteria {
     private OldCriteria() {}
 
     static Config state(Config scenario) {
+        return SavedValues.mapLines(
+                dropWords(scenario), "limits", limits -> limits.map(OldCriteria::stateLimit));
+    }
+
+    /// Removes the keys and the names that format 5 lacks.
+    static Config dropWords(Config scenario) {
         // The level true rejected only warnings that no longer exist.
         boolean isStrict = scenario.hasPath("strict") && "all".equals(scenario.getAnyRef("strict"));
         Config stated =
@@ -20,11 +26,8 @@ final class OldCriteria {
                         .withoutPath("conclusive")
                         .withoutPath("paired-faults");
         if (isStrict) stated = stated.withValue("strict", ConfigValueFactory.fromAnyRef(true));
-        stated =
-                OldDefaults.mapLines(
-                        stated, "accept", names -> names.filter(OldCriteria::isWarning));
-        return OldDefaults.mapLines(
-                stated, "limits", limits -> limits.map(OldCriteria::stateLimit));
+        return SavedValues.mapLines(
+                stated, "accept", names -> names.filter(OldCriteria::isWarning));
     }
 
     private static boolean isWarning(String name) {
@@ -51,12 +54,6 @@ final class OldCriteria {
         String metric = old.metric().matches("failover( time)?") ? "first failover" : old.metric();
         return old.equals(new LimitSyntax.Parts(statistic, metric))
                 ? text
-                : "%s %s %s %s%s"
-                        .formatted(
-                                statistic,
-                                metric,
-                                bound.comparison(),
-                                bound.number(),
-                                bound.suffix());
+                : text.replaceFirst("[^<>=≤≥]+", statistic + " " + metric + " ");
     }
 }

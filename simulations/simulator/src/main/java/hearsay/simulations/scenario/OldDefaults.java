@@ -1,5 +1,10 @@
 package hearsay.simulations.scenario;
 
+import static hearsay.simulations.scenario.SavedValues.linesOf;
+import static hearsay.simulations.scenario.SavedValues.mapLines;
+import static hearsay.simulations.scenario.SavedValues.textOf;
+import static hearsay.simulations.scenario.SavedValues.with;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
@@ -10,8 +15,6 @@ import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /// Upgrades a saved scenario to format 4. It states what earlier formats left to Hearsay's own
 /// defaults, so that the scenario keeps its settings and its client.
@@ -133,27 +136,5 @@ final class OldDefaults {
                         .map(port -> ConfigUtil.joinPath("world", "nodes", port))
                         .toList()
                 : List.of();
-    }
-
-    /// Leaves a list that does not change as it is, so that errors name the right line.
-    static Config mapLines(Config scenario, String path, UnaryOperator<Stream<String>> change) {
-        List<String> lines = linesOf(scenario, path);
-        List<String> changed = change.apply(lines.stream()).toList();
-        return changed.equals(lines) ? scenario : with(scenario, path, changed);
-    }
-
-    private static List<String> linesOf(Config config, String path) {
-        if (!config.hasPath(path)) return List.of();
-        Object value = config.getAnyRef(path);
-        return (value instanceof List<?> list ? list : List.of(value))
-                .stream().map(String::valueOf).toList();
-    }
-
-    private static String textOf(Config config, String path) {
-        return String.join(" ", linesOf(config, path));
-    }
-
-    private static Config with(Config config, String path, Object value) {
-        return config.withValue(path, ConfigValueFactory.fromAnyRef(value, "the saved format"));
     }
 }

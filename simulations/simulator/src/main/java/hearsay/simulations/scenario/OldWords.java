@@ -24,7 +24,7 @@ public final class OldWords {
     }
 
     static Config renameAll(Config scenario) {
-        return OldCriteria.state(OldDefaults.renameWords(renameSay(renameKeywords(scenario))));
+        return OldCriteria.dropWords(OldDefaults.renameWords(renameSay(renameKeywords(scenario))));
     }
 
     /// Renames the words that 6dde047e and earlier saved.

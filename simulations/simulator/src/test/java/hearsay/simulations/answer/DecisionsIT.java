@@ -73,7 +73,7 @@ class DecisionsIT {
                     PASSED    | Limit met | worst failover < 9s | faults = [{ at = 1s, delay = 7000, latency = 2s, for = 8s }]
                     UNDECIDED | no run needed a failover | worst failover < 9s | faults = [{ at = 1s, crash = 7003 }]
                     VIOLATED  | replicas of 7003 were down | worst failover < 9s | faults = [{ at = 1s, crash = 7000 }, { at = 8s, crash = 7003 }]
-                    UNDECIDED | operations failed | worst p99 latency < 1h | faults = [{ at = 1s, crash = all masters, for = 15s }]
+                    UNDECIDED | operations failed | worst p99 latency < 1h | world.redis-conf.appendonly = yes, faults = [{ at = 1s, crash = all masters, for = 15s }]
                     VIOLATED  | LIMIT EXCEEDED | worst outage < 1500ms | workloads = [{ kind = counters, rate = 0.5, clients = 1 }], faults = [{ at = 3s, crash = 7000 }]
                     VIOLATED  | too old | worst outage < 1h | lasts = 35s, world { node-timeout = 500ms, redis-conf { appendonly = yes, repl-ping-replica-period = 1 } }, faults = [{ at = 1s, crash = 7002 }, { at = 1100ms, crash = 7001, for = 10s }]
                     """)
@@ -128,7 +128,9 @@ class DecisionsIT {
         }
         assertThat(stopCount).isEqualTo(6);
         assertThat(run.operations()).singleElement().matches(OperationResult::isCompleted);
-        assertThat(Verdict.of(run).outcome()).isEqualTo(Outcome.PASSED);
+        // Without a handover, the restart of a master misses the goal for the outage.
+        assertThat(Verdict.of(run).outcome())
+                .isEqualTo(failsOver.equals("yes") ? Outcome.PASSED : Outcome.VIOLATED);
     }
 
     @ParameterizedTest

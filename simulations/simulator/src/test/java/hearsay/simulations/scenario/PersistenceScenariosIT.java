@@ -75,7 +75,8 @@ class PersistenceScenariosIT {
                         new TreeMap<>(Map.of("from", from, "to", to, "aof", "yes")));
         int cutsWhileReceiving = 0;
         int cutsWhileLoading = 0;
-        for (int seed = 1; seed <= SEED_COUNT; seed++) {
+        // The load is short, so few seeds hit it.
+        for (int seed = 1; seed <= SEED_COUNT || (cutsWhileLoading == 0 && seed <= 30); seed++) {
             var result = ScenarioRun.runRecorded(scenario, seed);
             assertThat(violatedInvariants(result)).as("seed %d", seed).isEmpty();
             var lastSyncLine = "";

@@ -37,7 +37,7 @@ class StepsIT {
             textBlock =
                     """
                     0 | { expect = pong, from = master of slot 0, to = any replica }
-                    2 | { crash = 7000 }, { expect = VOTE }, { crash = it }, { never = pong, from = it, for = 1s }
+                    4 | { crash = 7000 }, { expect = VOTE }, { crash = it }, { never = pong, from = it, for = 1s }
                     1 | { never = ping, for = 2s }
                     1 | { expect = elected, within = 1s }
                     1 | { expect = ping, save { old = epoch } }, { expect = ping, with { epoch = "> old" }, within = 2s }
@@ -49,8 +49,8 @@ class StepsIT {
                     1 | { never = view, node = all, with { slots = 5 }, for = 1s }
                     1 | { send = 7001, command = "GET b" }
                     1 | { pause = 7000 }, { send = 7000, command = PING, reply = "*" }
-                    2 | { crash = 7000 }, { never = view, node = 7000, with { role = replica }, for = 1s }
-                    2 | { never = elected, node = the winner, for = 1s }
+                    4 | { crash = 7000 }, { never = view, node = 7000, with { role = replica }, for = 1s }
+                    4 | { never = elected, node = the winner, for = 1s }
                     4 | { hold = 7000, type = auth-ack }, { never = elected, for = 1s }
                     0 | { hold = 7000, type = auth-ack, optional = yes }, { never = elected, for = 1s }
                     """)

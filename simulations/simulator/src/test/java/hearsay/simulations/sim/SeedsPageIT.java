@@ -126,7 +126,7 @@ class SeedsPageIT {
             throws IOException {
         String text =
                 """
-                world { masters = 1 }, limits = ["worst outage < 1s"]
+                world { masters = 1, redis-conf.tcp-keepalive = 5 }, limits = ["worst outage < 1s"]
                 faults = [{ at = 1s, send = 7001, command = "FLUSHALL <b>now</b>" }]
                 """;
         for (String mode :
@@ -135,11 +135,11 @@ class SeedsPageIT {
 
             assertThat(browser.text(".overall"))
                     .containsSubsequence(
-                            "WARNING:",
+                            "UNDECIDED:",
+                            "<b>now</b>",
                             "worst outage < 1s",
                             "met",
-                            "Warning (no-effect)",
-                            "<b>now</b>");
+                            "Warning (ignored-directive)");
             assertThat(
                             browser.executeScript(
                                     "return [...document.querySelectorAll('#answer *')].every(each => getComputedStyle(each).overflowY === 'visible')"))

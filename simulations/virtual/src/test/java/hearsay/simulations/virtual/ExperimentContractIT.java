@@ -71,7 +71,9 @@ class ExperimentContractIT {
                 "steps = [{ crash = 7000 }, { never = elected, for = 9s }]"),
         PARTLY_MISSED(Outcome.UNDECIDED, "pause", RARE_FAULT.formatted("")),
         PARTLY_MISSED_BUT_OPTIONAL(
-                Outcome.PASSED, "(?i)passed|holds", RARE_FAULT.formatted(", optional = yes"));
+                Outcome.PASSED,
+                "(?i)passed|holds|invariants held",
+                RARE_FAULT.formatted(", optional = yes"));
 
         final Outcome outcome;
         final String words;

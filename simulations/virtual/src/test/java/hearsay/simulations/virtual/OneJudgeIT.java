@@ -92,7 +92,7 @@ class OneJudgeIT {
         }
 
         // A second run would measure the availability again, with other arrivals.
-        List<Object> arguments = new ArrayList<>(List.of(file, "--second-runs=0"));
+        List<Object> arguments = new ArrayList<>(List.of(file, "--seed=1", "--second-runs=0"));
         expected.keySet().forEach(bound -> arguments.add("--limit=" + bound));
         var limits =
                 CommandOutput.of(new SimCommand(), arguments.toArray())
@@ -186,7 +186,7 @@ class OneJudgeIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 2, needs at least 2 seeds", "2, 0, All limits are met"})
+    @CsvSource({"1, 4, needs at least 2 seeds", "2, 0, All limits are met"})
     void capacity_needs_the_seeds_of_its_confidence(int seeds, int exitCode, String words)
             throws IOException {
         var output =
@@ -200,9 +200,11 @@ class OneJudgeIT {
     @ParameterizedTest
     @ValueSource(strings = {"worst latency longest < 1s", "worst refused operations = 0"})
     void fault_that_no_client_saw_leaves_their_metrics_undecided(String limit) throws IOException {
-        var output = CommandOutput.of(new SimCommand(), write(UNSEEN_FAULT), "--limit", limit);
+        var output =
+                CommandOutput.of(
+                        new SimCommand(), write(UNSEEN_FAULT), "--seed=1", "--limit", limit);
 
-        assertThat(output.exitCode()).isEqualTo(2);
+        assertThat(output.exitCode()).isEqualTo(4);
         assertThat(output.text()).contains("the clients had stopped before a fault");
     }
 
@@ -216,7 +218,7 @@ class OneJudgeIT {
                         "--seeds=1");
 
         assertThat(output.json().at("/decision/approved")).isEmpty();
-        assertThat(output.exitCode()).isEqualTo(2);
+        assertThat(output.exitCode()).isEqualTo(4);
     }
 
     @Test
