@@ -155,7 +155,7 @@ class ProtocolCommandIT {
                 directory.resolve("a.conf"),
                 HEAD + "steps = [{ never = ping, for = 2s, fails-on = redis, bug = text }]");
 
-        assertThat(check(directory, "--limit", "worst failovers = 0"))
+        assertThat(check(directory, "--seed=1", "--limit", "worst failovers = 0"))
                 .as(output.toString())
                 .isZero();
     }
