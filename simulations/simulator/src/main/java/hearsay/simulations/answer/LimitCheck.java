@@ -45,7 +45,6 @@ final class LimitCheck {
     }
 
     /// @param plannedCount the number of runs that should have been made
-
     static LimitResult of(Limit limit, Criteria criteria, List<RunRow> runs, int plannedCount) {
         var check = new LimitCheck(limit, criteria, runs);
         Outcome outcome = check.judge(plannedCount);

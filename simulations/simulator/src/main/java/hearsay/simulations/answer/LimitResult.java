@@ -13,7 +13,6 @@ import java.util.OptionalInt;
 /// @param detail the evidence in words
 /// @param evidence empty if some run has not measured the metric
 /// @param seedsNeeded the number of seeds that would decide it, if that is known
-
 /// @param isVacuous whether it is about a failover that no run needed
 public record LimitResult(
         String limit,

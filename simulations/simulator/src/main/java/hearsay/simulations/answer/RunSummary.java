@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 /// @param alarms sentences about bad outcomes that no invariant forbids
 /// @param lacksFailover whether a lost master was never replaced
 /// @param evidence the evidence that the run has for its metrics
-/// @param firstUndone the first lost write of a `send`, if there is one
+/// @param firstUndone the first lost write that the scenario itself has sent, if there is one
 public record RunSummary(
         long seed,
         List<GuaranteeResult> guarantees,
