@@ -1,13 +1,22 @@
 package hearsay.simulations.check;
 
+import java.util.Arrays;
+
 /// The set of dead-end configurations in a linearizability search. A configuration is the set of
 /// linearized operations plus the resulting value. Only its 128-bit hash is stored.
+///
+/// A full set forgets its entries. The search then repeats some work, but keeps its result.
 final class DeadEndSet {
 
     private static final int INITIAL_CAPACITY = 1 << 10;
 
+    private final long maxSize;
     private long[] words = new long[2 * INITIAL_CAPACITY];
     private int size;
+
+    DeadEndSet(long maxSize) {
+        this.maxSize = Math.max(maxSize, INITIAL_CAPACITY);
+    }
 
     void clear() {
         if (size == 0) return;
@@ -20,6 +29,10 @@ final class DeadEndSet {
     }
 
     void add(long high, long low) {
+        if (size == maxSize) {
+            Arrays.fill(words, 0);
+            size = 0;
+        }
         int index = indexOf(words, high, nonZero(low));
         if (words[index + 1] != 0) return;
         words[index] = high;

@@ -52,8 +52,11 @@ public final class LinearizabilityChecker {
         }
     }
 
+    /// Ties the memory of a search to its budget: 4 MB for 3 million steps.
+    private static final int STEPS_PER_DEAD_END = 24;
+
     private final long budget;
-    private final DeadEndSet visited = new DeadEndSet();
+    private final DeadEndSet visited;
     private final List<Violation> violations = new ArrayList<>();
     private int keyCount;
     private long operations;
@@ -62,6 +65,7 @@ public final class LinearizabilityChecker {
 
     private LinearizabilityChecker(long budget) {
         this.budget = budget;
+        visited = new DeadEndSet(budget / STEPS_PER_DEAD_END);
     }
 
     public static Result of(History history) {

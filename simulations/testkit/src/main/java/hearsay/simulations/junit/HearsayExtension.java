@@ -383,7 +383,9 @@ public final class HearsayExtension
         /// its class alone, but then another test of that class has to use them.
         List<TestDoubt> doubtsAfter(ExtensionContext context) {
             if (context.getTestMethod().isEmpty())
-                return isOwnedBy(context) && !isExercised && unusedDoubt != null ? List.of(unusedDoubt) : List.of();
+                return isOwnedBy(context) && !isExercised && unusedDoubt != null
+                        ? List.of(unusedDoubt)
+                        : List.of();
             var doubts = new ArrayList<>(nodes().doubts());
             if (!isOwnedBy(context)
                     && nodes().isUntouched()
