@@ -134,7 +134,7 @@ final class ClaimExperiment {
         long startSeed = seed.orElse(scenario.seed().orElse(1));
         int seedCount = Math.max(claim.minSeedCount(), Math.min(scale.seeds(), claim.seeds()));
         Map<Long, RunMetrics> runs = new ConcurrentSkipListMap<>();
-        Set<Long> inconclusive = ConcurrentHashMap.newKeySet();
+        Set<Long> withGap = ConcurrentHashMap.newKeySet();
         progress.accept(label);
         Variant variant =
                 Variant.of(scenario, SeedRange.of(startSeed, seedCount))
@@ -142,7 +142,7 @@ final class ClaimExperiment {
                             RunResult run = ScenarioRun.of(scenario, runSeed);
                             if (runSeed == startSeed) recordFirstRun(run);
                             SeedResult result = SeedResult.of(run);
-                            if (result.hasGap()) inconclusive.add(runSeed);
+                            if (result.hasGap()) withGap.add(runSeed);
                             runs.put(
                                     runSeed,
                                     RunMetrics.of(run, result.readings(), claim.collectors()));
@@ -156,7 +156,7 @@ final class ClaimExperiment {
             throw new UncheckedIOException(e);
         }
         // The verdict says whether enough runs are left. If none is, it fails the claim.
-        if (inconclusive.size() < runs.size()) runs.keySet().removeAll(inconclusive);
+        if (withGap.size() < runs.size()) runs.keySet().removeAll(withGap);
         return List.copyOf(runs.values());
     }
 

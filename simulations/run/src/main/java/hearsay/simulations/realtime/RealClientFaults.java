@@ -158,7 +158,7 @@ final class RealClientFaults {
         try (var node = group.connectAsOperator(port)) {
             collectCounts(node, port);
         } catch (IOException _) {
-            // Hits that are not known do not count, which at worst makes the run inconclusive.
+            // Hits that are not known do not count, which at worst makes the run undecided.
         }
     }
 

@@ -139,7 +139,7 @@ public final class OutcomeReport {
                                     String.join(" ", first.alarms())));
     }
 
-    /// Includes the inconclusive runs, because a full node may be why no write was acknowledged.
+    /// Includes the runs with a gap, because a full node may be why no write was acknowledged.
     private MemoryFindings memory() {
         return all.stream()
                 .map(RunSummary::memory)
@@ -289,7 +289,7 @@ public final class OutcomeReport {
                 .toList();
     }
 
-    /// Includes the errors of inconclusive runs, which may be why no write was acknowledged.
+    /// Includes the errors of runs with a gap, which may be why no write was acknowledged.
     private void reportRequests() {
         List<RunSummary> failing =
                 all.stream().filter(run -> run.failedOperations().count() > 0).toList();

@@ -136,7 +136,7 @@ record Libraries(VariantResults first) {
 
     private static Trial.Finding judge(String condition, Comparison runs) {
         if (!runs.isConclusive())
-            return new Trial.Finding(false, condition + ", a run is inconclusive.");
+            return new Trial.Finding(false, condition + ", a run is undecided.");
         List<String> changes =
                 Stream.of(runs.turnedLimits(Libraries::isLost), runs.newDamage(), runs.increases())
                         .flatMap(List::stream)

@@ -40,7 +40,7 @@ final class LongerRun {
         SeedResult before = runs.before().getFirst();
         SeedResult after = runs.after().getFirst();
         if (!runs.isConclusive())
-            return new Trial.Finding(false, condition + ", the result is inconclusive.");
+            return new Trial.Finding(false, condition + ", the result is undecided.");
         List<String> clauses = new ArrayList<>();
         Reading peak = read(MetricId.PEAK_MEMORY, after);
         if (isMemoryRising(before) && peak.hasValue())

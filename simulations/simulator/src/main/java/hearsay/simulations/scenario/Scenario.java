@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 /// @param seed the default seed; 1 if empty
 /// @param commandLog whether the nodes log the commands of clients
 /// @param requiredInvariants those that the user has switched on by name; a run that does not check
-///   one is inconclusive
+///   one is undecided
 /// @param fix the scenario's proposal, unless it is in effect already. A modified copy has none
 public record Scenario(
         String name,

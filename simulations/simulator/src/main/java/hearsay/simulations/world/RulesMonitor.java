@@ -42,7 +42,7 @@ public final class RulesMonitor {
         return callCount;
     }
 
-    /// Names each method that the run did not call. Without any call, it is inconclusive.
+    /// Names each method that the run did not call. Without any call, it is undecided.
     List<Doubt> doubts() {
         List<Doubt> doubts = new ArrayList<>(unconsulted.stream().map(plan::untested).toList());
         if (callCount == 0) doubts.add(Kind.UNUSED_RULES.of(plan.neverConsulted()));

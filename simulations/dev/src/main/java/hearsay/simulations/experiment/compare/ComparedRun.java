@@ -54,7 +54,7 @@ record ComparedRun(SeedResult result, List<String> states) {
                             + (verdict instanceof InvariantResult.Violated
                                     ? " is violated"
                                     : " is undecided"));
-        if (result.hasGap()) traits.add("inconclusive");
+        if (result.hasGap()) traits.add("undecided");
         if (MetricId.LOST_WRITES.find(result.metrics()).orElse(0) > 0) traits.add(LOST_WRITES);
         result.runSummary().stream()
                 .flatMap(summary -> summary.harms().stream())
