@@ -78,7 +78,8 @@ class ProcessTestbedIT {
                         lasts = 8s
                         settles = 60s
                         faults = [
-                          { at = 0s, rolling-restart = "replica of slot 0, all sentinels", signal = kill, down = 10ms, gap = 1m }
+                          # A run does not wait for the end of a random operation.
+                          { at = 0s, random = [{ rolling-restart = "replica of slot 0, all sentinels", signal = kill, down = 10ms, gap = 1m }] }
                           { at = 0s, failover = master of slot 0 }
                           { on = start, pause = it, for = 10ms }
                           { on = restart, heal = it, what = network }

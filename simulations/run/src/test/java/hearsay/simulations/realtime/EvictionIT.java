@@ -103,7 +103,10 @@ class EvictionIT {
                         about = test, lasts = 4s, settles = 60s, limits = ["worst lost acknowledged writes = 0"]
                         world { masters = 1, replicas = 0, redis-conf.maxmemory-policy = allkeys-lru }
                         workloads = [{ kind = registers, rate = 50, reads = 0% }]
-                        faults = [{ at = 3s, send = master of slot 0, command = "CONFIG SET maxmemory 1" }]
+                        faults = [
+                          { at = 3s, send = master of slot 0, command = "CONFIG SET maxmemory 1" }
+                          { at = 3500ms, send = master of slot 0, command = "CONFIG SET maxmemory 0" }
+                        ]
                         """);
         scenario = scenario.withFirstPort(new PortRangeAllocator(8_800).allocate(scenario.world()));
         var launcher =

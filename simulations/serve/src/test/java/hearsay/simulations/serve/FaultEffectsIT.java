@@ -96,7 +96,7 @@ final class FaultEffectsIT {
                         PAIR,
                         "release",
                         nothing(),
-                        "being held",
+                        "no hold names its nodes",
                         inject("hold, target: master"),
                         nothing()),
                 new Row(SINGLE, "full-disk", nothing(), "appendonly yes", nothing(), save),

@@ -44,17 +44,14 @@ class PackagedRulesIT {
     }
 
     @Test
-    void untested_method_is_a_warning() {
+    void untested_method_is_named() {
         var results =
                 Experiment.of("failover-time")
                         .set("rules", AlsoForSentinels.class.getName())
                         .seeds(1)
                         .run();
 
-        assertThat(results.warnings())
-                .singleElement()
-                .asString()
-                .contains("no run consulted sentinelPingPeriodMillis, so");
+        assertThat(results.doubts()).anyMatch(doubt -> doubt.contains("no run consulted sentinelPingPeriodMillis, so"));
     }
 
     @Test
