@@ -51,7 +51,8 @@ class PackagedRulesIT {
                         .seeds(1)
                         .run();
 
-        assertThat(results.doubts()).anyMatch(doubt -> doubt.contains("no run consulted sentinelPingPeriodMillis, so"));
+        assertThat(results.doubts())
+                .anyMatch(doubt -> doubt.contains("no run consulted sentinelPingPeriodMillis, so"));
     }
 
     @Test
