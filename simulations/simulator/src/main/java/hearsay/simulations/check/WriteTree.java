@@ -62,7 +62,7 @@ final class WriteTree {
     private final List<Branch> branches = new ArrayList<>();
     private final LongColumn branchOfPosition = new LongColumn();
 
-    /// One row for each key of each change.
+    /// The table of changed keys, with one row for each key of each change.
     private final DictionaryColumn<String> keys = new DictionaryColumn<>();
 
     private final LongColumn positionOfKey = new LongColumn();

@@ -100,8 +100,7 @@ class KubernetesScenarioIT {
                         lasts = 12s, settles = 0s
                         faults = [{ at = 1s, drain = machine 1 }]
                         """);
-        assertThat(ScenarioFixture.metric(MetricId.REFUSED_EVICTIONS, result))
-                .isGreaterThanOrEqualTo(3);
+        assertThat(ScenarioFixture.metric(MetricId.REFUSED_EVICTIONS, result)).isEqualTo(5);
         assertThat(MetricId.DRAIN.find(result.metrics())).isEmpty();
         assertThat(ScenarioFixture.answer(result)).contains("the disruption budget protects 7000");
     }
