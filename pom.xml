@@ -661,6 +661,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>${surefire.version}</version>
         <configuration>
+          <!-- Surefire's default also takes every class whose name begins with Test, even one that ends with IT. -->
+          <includes><include>**/*Test.java</include></includes>
           <forkCount>${test.jvms}</forkCount>
           <excludedGroups>soak</excludedGroups>
           <argLine>${test.jvm.options}</argLine>
