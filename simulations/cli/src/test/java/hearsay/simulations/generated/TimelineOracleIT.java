@@ -1,4 +1,7 @@
 package hearsay.simulations.generated;
+import hearsay.simulations.answer.TimelineText;
+import hearsay.simulations.timeline.Span;
+import hearsay.simulations.answer.Line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,10 +9,7 @@ import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.syntax.InvalidScenarioException;
-import hearsay.simulations.timeline.Change;
-import hearsay.simulations.timeline.Line;
 import hearsay.simulations.timeline.Timeline;
-import hearsay.simulations.timeline.TimelineText;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Randomized;
@@ -83,20 +83,19 @@ class TimelineOracleIT {
     }
 
     private static void assertComplete(RunResult result) {
-        Timeline timeline = result.timeline();
-        List<Change> changes = timeline.duringScenario();
-        for (var entry : result.service().entries())
-            if (entry.nanos() >= timeline.startNanos()
+        List<Span<?>> changes = result.service().changes();
+for (var entry : result.eventLog().entries())
+if (entry.nanos() >= result.shards().startNanos() && entry.nanos() < result.shards().healedNanos()
                     && entry.type().matches("start|becomes-master|partition|state-fail"))
                 assertThat(changes)
                         .as("%s", entry)
-                        .anyMatch(change -> change.nanos() == entry.nanos());
+                        .anyMatch(change -> change.fromNanos() == entry.nanos());
         long told =
                 changes.stream()
-                        .filter(change -> !change.state().keyword().matches(ENDINGS))
+                        .filter(change -> !change.kind().keyword().matches(ENDINGS))
                         .count();
         for (int rows : List.of(4, 10, 1000)) {
-            TimelineText text = TimelineText.of(timeline).shortened(rows, _ -> 1);
+            TimelineText text = TimelineText.of(result).shortened(rows, _ -> 1);
             assertThat(text.format()).hasSizeLessThanOrEqualTo(rows);
             assertThat(
                             text.lines().stream().mapToLong(Line::changeCount).sum()

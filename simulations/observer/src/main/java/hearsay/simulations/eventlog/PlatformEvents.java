@@ -105,16 +105,5 @@ public final class PlatformEvents {
 
     private PlatformEvents() {}
 
-    /// Returns the value of an entry's detail; empty if it has none of that name and type.
-    public static <T> Optional<T> detail(EventLogEntry entry, String name, Class<T> type) {
-        return entry.details().stream()
-                .filter(detail -> detail.name().equals(name) && type.isInstance(detail.value()))
-                .map(detail -> type.cast(detail.value()))
-                .findFirst();
-    }
-
-    /// Returns whether the entry has this detail with this value.
-    public static boolean has(EventLogEntry entry, String name, Object value) {
-        return entry.details().contains(new EntryContent.Detail(name, value));
-    }
+    
 }

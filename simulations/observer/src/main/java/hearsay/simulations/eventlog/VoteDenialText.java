@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /// Rewords a master's reasons for denying a vote, which Redis logs in terms of its source code.
-final class VoteDenialText {
+public final class VoteDenialText {
 
     private static final Map<Pattern, String> REWORDINGS = new LinkedHashMap<>();
 
@@ -29,7 +29,7 @@ final class VoteDenialText {
     }
 
     /// Returns the reason in plain words, or unchanged if there is no rewording for it.
-    static String reword(String reason) {
+    public static String reword(String reason) {
         for (Map.Entry<Pattern, String> entry : REWORDINGS.entrySet()) {
             var matcher = entry.getKey().matcher(reason);
             if (matcher.matches()) return matcher.replaceAll(entry.getValue());

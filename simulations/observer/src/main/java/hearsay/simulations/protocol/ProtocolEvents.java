@@ -174,7 +174,7 @@ public final class ProtocolEvents {
     /// Returns the event of a log entry; empty if tests cannot wait for it.
     public static Optional<Occurrence> of(EventLogEntry entry) {
         if (entry.is(WorldEvent.PAUSE) && entry.source().matches("\\d{1,5}"))
-            return PlatformEvents.detail(entry, PlatformEvents.CAUSE, Object.class)
+            return entry.detail(PlatformEvents.CAUSE, Object.class)
                     .map(cause -> create(entry, "stalls", _ -> cause));
         if (!(DEFINITIONS.containsKey(entry.type()) || isPodEvent(entry.type()))
                 || entry.is(Fact.Kind.INITIAL_ROLE)
@@ -205,7 +205,7 @@ public final class ProtocolEvents {
     private static Optional<Object> valueOf(String field, EventLogEntry entry) {
         var definition = DEFINITIONS.get(entry.type());
         String detail = definition == null ? field : definition.fields.getOrDefault(field, field);
-        return PlatformEvents.detail(entry, detail, Object.class);
+        return entry.detail(detail, Object.class);
     }
 
     private static @Nullable Occurrence ofSentinel(EventLogEntry entry, SentinelLine line) {

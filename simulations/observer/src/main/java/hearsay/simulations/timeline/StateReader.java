@@ -1,6 +1,11 @@
 package hearsay.simulations.timeline;
+import java.util.Optional;
+import java.util.Objects;
+import hearsay.simulations.serverlog.IncompatibleSnapshotMatcher;
+import hearsay.simulations.eventlog.PlatformEvents.Cause;
+import hearsay.node.proxy.OldConnections;
+import hearsay.simulations.timeline.StateKind.Aspect;
 
-import static hearsay.simulations.timeline.Change.PEER;
 
 import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.gossip.eventlog.LoggedNodeName;
@@ -22,7 +27,6 @@ import hearsay.simulations.testbed.Fact;
 import hearsay.simulations.testbed.FaultEvent;
 import hearsay.simulations.text.Durations;
 import hearsay.simulations.text.SlotText;
-import hearsay.simulations.timeline.State.Aspect;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,38 +37,26 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Folds the entries of an event log into changes of state.
+/// Folds the entries of an event log into spans, in any runtime.
 final class StateReader {
+    private static final Pattern SET_SLOT = Pattern.compile("(?i)\\s*CLUSTER\\s+SETSLOT\\s+(\\d{1,5})\\s+(\\w+)\\s*(\\S*)");
 
-    private static final String LINK_DOWN = "had no link to " + PEER;
-
-    private static final Pattern SET_SLOT =
-            Pattern.compile("(?i)\\s*CLUSTER\\s+SETSLOT\\s+(\\d+)\\s+(\\w+)\\s*(\\S*)");
-
-    /// The line of a slower command stands at the time at which it was sent, and its change lasts
-    /// until the reply.
+    /// The span of a slower command begins when it was sent, and lasts until the reply.
     private static final long SLOW_REPLY_NANOS = 1_000_000_000;
 
+    /// The keys of the states that outlast a process.
+    private static final Set<?> LASTING = Set.of(State.Unready.class, State.Deleted.class, State.NewIdentity.class);
+
     private final States states = new States();
+    private final LinkReader links = new LinkReader(states);
     private final NodeNames names;
 
     /// The texts of the faults that end with an event of their own.
     private final Set<String> endingFaults = new HashSet<>(); // never iterated
 
     private final Map<String, Integer> votes = new HashMap<>(); // never iterated
-
     private final Map<String, String> takenSlots = new HashMap<>(); // never iterated
-
-    /// The count of each error that a replica has logged since its link went down.
-    private final Map<String, Map<String, Integer>> linkErrors = new HashMap<>(); // never iterated
-
-    private final Map<String, List<String>> openedSlots = new HashMap<>(); // never iterated
-
-    /// The replicas whose request to sync is only in their own log so far.
-    private final Set<String> sentRequests = new HashSet<>(); // never iterated
-
-    /// The replicas whose request to sync is only in their master's log so far.
-    private final Set<String> acceptedRequests = new HashSet<>(); // never iterated
+    private final Map<String, List<State.SlotOpen>> openedSlots = new HashMap<>(); // never iterated
 
     /// The replicas that have won an election or accepted a takeover, and are no masters yet.
     private final Set<String> successors = new HashSet<>(); // never iterated
@@ -76,25 +68,23 @@ final class StateReader {
         this.names = names;
     }
 
-    static List<Change> read(List<EventLogEntry> entries, NodeNames names) {
+    static List<Span<?>> read(List<EventLogEntry> entries, NodeNames names) {
         var reader = new StateReader(names);
         for (EventLogEntry entry : entries)
-            if (entry.fact() instanceof Fact.FaultEnded(String start))
-                reader.endingFaults.add(start);
+            if (entry.fact() instanceof Fact.FaultEnded(String start)) reader.endingFaults.add(start);
         entries.forEach(reader::onEntry);
-        return reader.states.changes();
+        return reader.states.spans();
     }
 
     private void onEntry(EventLogEntry entry) {
         nanos = entry.nanos();
         subject = entry.isFrom(EventLogEntry.WORLD) ? "" : entry.source();
         switch (entry.content()) {
-            case WorldEvent event -> onWorldEvent(event, entry);
+            case WorldEvent _ -> onWorldEvent(entry);
             case MemberEvent member -> onClusterEvent(member.event(), entry);
             case SentinelMilestoneEvent sentinel -> onMilestone(sentinel.milestone());
             case MigrationStateEvent migration -> {
-                if (!migration.reason().isEmpty())
-                    enter(State.SETBACK, "failed its " + entry.text());
+                if (!migration.reason().isEmpty()) enter(new State.MigrationFailed(migration));
             }
             case SentinelViewEvent view -> onSentinelView(view);
             case LogLine _ -> onLogLine(entry);
@@ -102,362 +92,283 @@ final class StateReader {
         }
     }
 
-    private void onWorldEvent(WorldEvent event, EventLogEntry entry) {
-        if (event.fact() instanceof Fact.AlreadyRunning(String master)) assumeRole(master);
-        switch (event.type()) {
-            case WorldEvent.CRASH ->
-                    exit(
-                            PlatformEvents.has(
-                                            entry,
-                                            PlatformEvents.CAUSE,
-                                            PlatformEvents.Cause.MEMORY)
-                                    ? "ran out of memory"
-                                    : "crashed");
-            case WorldEvent.POWER_CUT -> exit("lost power");
-            case WorldEvent.EXITED -> exit("shut down");
-            case WorldEvent.FATAL_ERROR -> exit("exited with an error");
-            case WorldEvent.START, WorldEvent.RESTART -> enter(State.UP, "started");
-            case WorldEvent.PAUSE ->
-                    PlatformEvents.detail(entry, PlatformEvents.CAUSE, PlatformEvents.Cause.class)
-                            .ifPresentOrElse(
-                                    cause -> enter(State.STALLED, "stalled (" + cause + ")"),
-                                    () -> enter(State.PAUSED, "paused"));
-            case WorldEvent.RESUME -> enter(State.RESUMED, "continued");
-            case PlatformEvents.LOADING -> enter(State.LOADING, "loaded data");
-            case PlatformEvents.SERVING, PlatformEvents.SYNCING ->
-                    enter(State.LOADED, "stopped loading");
+    private void onWorldEvent(EventLogEntry entry) {
+        if (entry.fact() instanceof Fact.AlreadyRunning(String master)) assumeRole(master);
+        if (entry.fact() instanceof Fact.RuleHit(var rule)) enter(new State.Hit(rule));
+        if (entry.is(Fact.Kind.ROLES_ORDERED)) end(State.NewIdentity.class);
+        Optional<Cause> cause = entry.detail(PlatformEvents.CAUSE, Cause.class);
+        switch (entry.type()) {
+            case WorldEvent.CRASH -> exit(cause.isPresent() ? State.Exit.MEMORY : State.Exit.CRASH);
+            case WorldEvent.POWER_CUT -> exit(State.Exit.POWER_CUT);
+            case WorldEvent.EXITED -> exit(State.Exit.SHUTDOWN);
+            case WorldEvent.FATAL_ERROR -> exit(State.Exit.ERROR);
+            case WorldEvent.START, WorldEvent.RESTART -> {
+                end(State.Deleted.class);
+                enter(new State.Up());
+            }
+            case WorldEvent.PAUSE -> enter(cause.isPresent() ? new State.Stalled(cause.get(), nanosIn(entry)) : new State.Paused());
+            case WorldEvent.RESUME -> enter(new State.Resumed());
+            case PlatformEvents.LOADING -> enter(new State.Loading());
+            case PlatformEvents.SERVING, PlatformEvents.SYNCING -> enter(new State.Loaded());
             case WorldEvent.BECOMES_MASTER -> onMaster(entry.isPromotion());
-            case WorldEvent.PROMOTED -> enter(State.ACTION, "got the primary address");
-            case WorldEvent.PARTITION,
-                    WorldEvent.HEAL,
-                    WorldEvent.FAULT,
-                    WorldEvent.OPERATOR,
-                    WorldEvent.UPGRADE,
-                    WorldEvent.UPGRADE_STOPS ->
-                    onFault(entry);
-            case PlatformEvents.PROBE_KILL,
-                    PlatformEvents.GRACE_PERIOD_OVER,
-                    PlatformEvents.EVICTION_REFUSED,
-                    WorldEvent.HALF_REPLACED ->
-                    enter(State.SETBACK, event.text());
-            case PlatformEvents.ROLLOUT -> enter(State.ACTION, event.text());
-            case PlatformEvents.POD_DELETED,
-                    PlatformEvents.POD_CREATED,
-                    PlatformEvents.BACK_OFF,
-                    WorldEvent.SERVICE ->
-                    enter(State.PLATFORM, event.text());
+            case WorldEvent.BECOMES_REPLICA -> {
+                end(State.HandingOver.class);
+                end(State.NewIdentity.class);
+            }
+            case WorldEvent.PROMOTED -> {
+                enter(new State.GotAddress(entry.detail("oldConnections", OldConnections.class).orElse(OldConnections.CLOSE)));
+                enter(new State.Elected());
+            }
+            case EventNames.HANDS_OVER -> handOver();
+            case EventNames.GIVES_UP -> abandonOrder();
+            case WorldEvent.PARTITION, WorldEvent.HEAL, WorldEvent.FAULT, WorldEvent.OPERATOR -> onFault(entry);
+            case WorldEvent.UPGRADE -> enter(new State.Upgraded(textIn(entry, WorldEvent.VERSION), entry.text()));
+            case WorldEvent.UPGRADE_STOPS -> enter(new State.UpgradeStopped(nodesIn(entry), entry.text()));
+            case WorldEvent.HALF_REPLACED -> enter(new State.FileHalfReplaced(entry.text()));
+            default -> onPlatformEvent(entry, cause);
+        }
+    }
+
+    private void onPlatformEvent(EventLogEntry entry, Optional<Cause> cause) {
+        switch (entry.type()) {
+            case PlatformEvents.POD_UNREADY -> begin(new State.Unready());
+            case PlatformEvents.POD_READY -> end(State.Unready.class);
+            case PlatformEvents.POD_DELETED -> {
+                end(State.Deleted.class);
+                begin(new State.Deleted(cause.orElseThrow()));
+            }
+            case PlatformEvents.POD_CREATED -> enter(new State.Created(
+                    textIn(entry, PlatformEvents.ADDRESS), entry.has(PlatformEvents.HAS_NEW_ADDRESS, true),
+                    entry.has(PlatformEvents.HAS_EMPTY_VOLUME, true), textIn(entry, PlatformEvents.FORMER_OWNER), entry.text()));
+            case PlatformEvents.PROBE_KILL -> enter(new State.ProbeKill(textIn(entry, PlatformEvents.PROBE), entry.text().contains("-BUSY"), entry.text()));
+            case PlatformEvents.GRACE_PERIOD_OVER -> enter(new State.GracePeriodOver(nanosIn(entry)));
+            case PlatformEvents.CONTAINER_RESTARTED -> enter(new State.ContainerRestarted());
+            case PlatformEvents.EVICTION_REFUSED -> enter(new State.EvictionRefused(entry.text()));
+            case PlatformEvents.ROLLOUT -> onRollout(entry, cause.orElseThrow());
+            case PlatformEvents.STALE_NAME -> enter(new State.StaleName(textIn(entry, PlatformEvents.NAME), cause.orElseThrow()));
+            case PlatformEvents.BACK_OFF, WorldEvent.SERVICE -> enter(new State.Noted(entry.text()));
             default -> {}
+        }
+    }
+
+    /// Rollouts can overlap, so each is known by its kind and its start.
+    private void onRollout(EventLogEntry entry, Cause kind) {
+        if (entry.has(PlatformEvents.IS_COMPLETE, false)) {
+            states.enter(nanos, subject, List.of(kind, nanos), new State.Rollout(kind));
+        } else {
+            end(List.of(kind, nanos - nanosIn(entry)));
+            enter(new State.RolloutComplete(kind));
         }
     }
 
     /// Enters the states that a node had before the event log began.
     private void assumeRole(String master) {
         long before = -1;
-        states.enter(before, subject, State.UP, "", "ran");
-        if (master.isEmpty())
-            states.enter(before, subject, State.INITIAL_MASTER, "", "was a master");
-        else {
-            states.enter(before, subject, State.REPLICA, master, "followed " + PEER);
-            states.enter(before, subject, State.FULLY_SYNCED, master, "was in sync");
-        }
+        states.enter(before, subject, new State.Up());
+        states.enter(before, subject, master.isEmpty() ? new State.InitialMaster() : new State.Replica(master, ""));
+        if (!master.isEmpty()) states.enter(before, subject, new State.FullySynced(master));
     }
 
-    private void exit(String text) {
-        if (states.isIn(subject, State.DOWN)) return;
-        states.endAll(nanos, subject);
-        enter(State.DOWN, text);
+    private void exit(State.Exit cause) {
+        if (states.get(subject, Aspect.PROCESS) instanceof State.Down) return;
+        states.endAllBut(nanos, subject, LASTING);
+        enter(new State.Down(cause));
     }
 
     private void onFault(EventLogEntry entry) {
-        String text = names.replaceIds(entry.text());
+        String quote = names.replaceIds(entry.text());
         switch (entry.fact()) {
-            case Fact.FaultEnded(String start) -> enter(State.HEALED, start, text);
-            case Fact.SlotsMoving(int first, int last) ->
-                    enterSlot(
-                            State.SLOT_OPEN,
-                            describeSlots(first, last),
-                            "migration of " + describeSlots(first, last) + " to " + subject);
+            case Fact.FaultEnded(String start) -> states.enter(nanos, subject, start, new State.Healed(quote));
+            case Fact.SlotsMoving(int first, int last) -> {
+                end(State.NewIdentity.class);
+                enterSlot(List.of(first, last), new State.Migrating(first, last, subject));
+            }
             case Fact.SlotsMoved(int first, int last) -> {
-                enterSlot(State.SLOT_CLOSED, describeSlots(first, last), "end of the migration");
-                enter(State.ACTION, "took over " + describeSlots(first, last));
+                enterSlot(List.of(first, last), new State.SlotClosed());
+                enter(new State.Migrated(first, last));
+            }
+            case Fact.Kind kind when kind == Fact.Kind.ADDRESS_CHANGED -> enter(new State.Readdressed(quote));
+            case Fact fact when entry.is(WorldEvent.PARTITION) || endingFaults.contains(entry.text()) -> {
+                List<Integer> others = fact instanceof Fact.LinksCut cut ? cut.others() : List.of();
+                states.enter(nanos, subject, entry.text(), new State.Impaired(quote, nodesIn(entry), entry.is(WorldEvent.PARTITION), others));
             }
             default -> {
-                if (entry.is(WorldEvent.PARTITION) || endingFaults.contains(entry.text()))
-                    enter(State.FAULT, entry.text(), text);
+                var exchange = entry.detail(FaultEvent.REPLY, FaultEvent.Exchange.class);
+                if (exchange.isPresent()) onReply(exchange.get());
                 // The exit that follows is the change that matters.
-                else if (text.equals(FaultEvent.SIGTERM)) enter(State.PLATFORM, text);
-                else
-                    PlatformEvents.detail(entry, FaultEvent.REPLY, FaultEvent.Exchange.class)
-                            .ifPresentOrElse(this::onReply, () -> enter(State.ACTION, text));
+                else if (quote.equals(FaultEvent.SIGTERM)) enter(new State.Noted(quote));
+                else enter(new State.Action(quote, entry.is(WorldEvent.FAULT) ? nodesIn(entry) : List.of()));
             }
         }
     }
 
     private void onReply(FaultEvent.Exchange exchange) {
-        boolean isSlow = exchange.nanos() >= SLOW_REPLY_NANOS;
-        long sentNanos = isSlow ? nanos - exchange.nanos() : nanos;
-        String text =
-                "answered "
-                        + names.replaceIds(exchange.command())
-                        + (isSlow ? " after " + Durations.formatNanos(exchange.nanos()) : "")
-                        + ":";
-        boolean isShort = exchange.reply().lines().count() <= 1;
-        states.add(
-                new Change(
-                        sentNanos,
-                        nanos,
-                        subject,
-                        State.ACTION,
-                        "",
-                        isShort ? text + " " + exchange.reply() : text,
-                        isShort ? "" : exchange.reply()));
-        var setSlot = SET_SLOT.matcher(names.replaceIds(exchange.command()));
+        long slowNanos = exchange.nanos() >= SLOW_REPLY_NANOS ? exchange.nanos() : 0;
+        String command = names.replaceIds(exchange.command());
+        states.add(new Span<>(nanos - slowNanos, nanos, subject, new State.Answered(command, exchange.reply(), slowNanos)));
+        var setSlot = SET_SLOT.matcher(command);
         if (setSlot.lookingAt() && exchange.reply().equals("OK"))
-            onSetSlot(
-                    setSlot.group(1), setSlot.group(2).toLowerCase(Locale.ROOT), setSlot.group(3));
+            onSetSlot(Integer.parseInt(setSlot.group(1)), setSlot.group(2).toLowerCase(Locale.ROOT), setSlot.group(3));
     }
 
     /// NODE ends an import only in favour of the node itself. It certainly ends an export only in
     /// favour of another, for which the node must have no keys left.
-    private void onSetSlot(String number, String order, String owner) {
-        String slot = "slot " + number + " on " + subject;
-        for (String direction : List.of("importing", "migrating")) {
-            String open = slot + " " + direction;
-            if (order.equals(direction)) {
-                enterSlot(State.SLOT_OPEN, open, open);
+    private void onSetSlot(int slot, String order, String owner) {
+        for (boolean isImport : List.of(true, false)) {
+            var open = new State.SlotOpen(slot, subject, isImport);
+            if (order.equals(isImport ? "importing" : "migrating")) {
+                enterSlot(open, open);
                 openedSlots.computeIfAbsent(subject, _ -> new ArrayList<>()).add(open);
-            } else if (order.equals("stable")
-                    || (order.equals("node")
-                            && owner.equals(subject) == direction.equals("importing")))
-                enterSlot(State.SLOT_CLOSED, open, slot + " closed");
+            } else if (order.equals("stable") || (order.equals("node") && owner.equals(subject) == isImport))
+                enterSlot(open, new State.SlotClosed());
         }
     }
 
     /// An open slot belongs to the world, because it outlasts the process that has it.
-    private void enterSlot(State state, String slots, String text) {
-        states.enter(nanos, "", state, slots, text);
-    }
-
-    private static String describeSlots(int first, int last) {
-        return first == last ? "slot " + first : "slots " + first + "-" + last;
+    private void enterSlot(Object key, State state) {
+        states.enter(nanos, "", key, state);
     }
 
     private void onMaster(boolean isPromotion) {
-        String former = master();
-        enter(State.UNLINKED, "no longer replicated");
-        if (!isPromotion) enter(State.INITIAL_MASTER, "came up as a master");
+        String former = links.masterOf(subject);
+        enter(new State.Unlinked());
+        if (!isPromotion) enter(new State.InitialMaster());
         // Only a cluster's failover takes the former master's role and clients. A reset does not.
-        else if (!successors.remove(subject) || former.isEmpty())
-            enter(State.MASTER, "became a master");
-        else {
-            Integer count = votes.remove(subject);
-            String slots = takenSlots.remove(subject);
-            String tally =
-                    count == null ? "" : count == 1 ? " with 1 vote" : " with " + count + " votes";
-            enter(
-                    State.MASTER,
-                    former,
-                    "replaced " + PEER + " as master" + (slots == null ? "" : slots) + tally);
-        }
+        else if (!successors.remove(subject) || former.isEmpty()) enter(new State.Master("", "", 0));
+        else enter(new State.Master(former, Objects.requireNonNullElse(takenSlots.remove(subject), ""), Objects.requireNonNullElse(votes.remove(subject), 0)));
     }
 
     private void onClusterEvent(ClusterLogEvent event, EventLogEntry entry) {
         switch (event) {
-            case ClusterLogEvent.Suspected e ->
-                    enter(State.SUSPECTS, names.of(e.node()), "suspected " + PEER + " (PFAIL)");
-            case ClusterLogEvent.MarkedFailed e -> convict(e.node());
-            case ClusterLogEvent.FailHeard e -> convict(e.about());
-            case ClusterLogEvent.SuspicionLifted e -> trust(names.of(e.node().id()));
-            case ClusterLogEvent.FailCleared e -> trust(names.of(e.node().id()));
-            case ClusterLogEvent.StateChanged _ -> {
-                if (entry.is(EventNames.STATE_OK)) enter(State.SERVING, "served clients");
-                else enter(State.REFUSING, "refused clients (CLUSTERDOWN)");
+            case ClusterLogEvent.IdentityCreated _ -> {
+                if (states.get(subject, Aspect.PROCESS) instanceof State.Up) begin(new State.NewIdentity());
             }
+            case ClusterLogEvent.AddressChanged e -> enter(new State.AddressLearned(Integer.toString(e.port())));
+            case ClusterLogEvent.Suspected e -> enter(new State.Suspects(names.of(e.node()), false));
+            case ClusterLogEvent.MarkedFailed e -> enter(new State.Convicts(nameOf(e.node()), false));
+            case ClusterLogEvent.FailHeard e -> enter(new State.Convicts(nameOf(e.about()), false));
+            case ClusterLogEvent.SuspicionLifted e -> enter(new State.Trusts(nameOf(e.node())));
+            case ClusterLogEvent.FailCleared e -> enter(new State.Trusts(nameOf(e.node())));
+            case ClusterLogEvent.StateChanged _ -> enter(entry.is(EventNames.STATE_OK) ? new State.Serving() : new State.Refusing());
             case ClusterLogEvent.ElectionStarted _ -> {
                 votes.remove(subject);
-                enter(State.CANDIDATE, "asked for votes");
+                enter(new State.Candidate());
             }
-            case ClusterLogEvent.VoteGranted e ->
-                    votes.merge(names.of(e.candidate().id()), 1, Integer::sum);
-            case ClusterLogEvent.VoteDenied e ->
-                    enter(
-                            State.SETBACK,
-                            names.of(e.candidate().id()),
-                            "refused its vote to "
-                                    + PEER
-                                    + names.replaceIds(entry.text()).replaceFirst("^[^:]*", ""));
-            case ClusterLogEvent.ElectionStalled e ->
-                    enter(
-                            State.SETBACK,
-                            "could not take over yet ("
-                                    + e.reason().name().toLowerCase(Locale.ROOT).replace('_', ' ')
-                                    + ")");
-            case ClusterLogEvent.ElectionOvertaken e ->
-                    enter(State.SETBACK, "lost its epoch to " + names.of(e.claimant().id()));
-            case ClusterLogEvent.ManualFailoverTimedOut _ ->
-                    enter(State.SETBACK, "gave up its manual failover");
-            case ClusterLogEvent.ElectionWon _ -> successors.add(subject);
+            case ClusterLogEvent.VoteGranted e -> votes.merge(nameOf(e.candidate()), 1, Integer::sum);
+            case ClusterLogEvent.VoteDenied e -> enter(new State.VoteRefused(nameOf(e.candidate()), e.reason()));
+            case ClusterLogEvent.ElectionStalled e -> enter(new State.ElectionStalled(e.reason()));
+            case ClusterLogEvent.ElectionOvertaken e -> enter(new State.Overtaken(nameOf(e.claimant())));
+            case ClusterLogEvent.ManualFailoverRequested _ -> handOver();
+            case ClusterLogEvent.ForcedFailoverAccepted _ -> enter(new State.Ordered(false));
+            case ClusterLogEvent.ManualFailoverTimedOut _ -> abandonOrder();
+            case ClusterLogEvent.ElectionWon _ -> elect();
             case ClusterLogEvent.TakeoverAccepted _ -> {
                 votes.remove(subject);
-                successors.add(subject);
+                enter(new State.Ordered(true));
+                elect();
             }
-            case ClusterLogEvent.SlotsTaken e ->
-                    takenSlots.put(subject, " of " + SlotText.of(e.slots()));
+            case ClusterLogEvent.SlotsTaken e -> takenSlots.put(subject, SlotText.of(e.slots()));
             default -> {}
         }
     }
 
-    private void convict(LoggedNodeName node) {
-        enter(State.CONVICTS, names.of(node.id()), "marked " + PEER + " as failed (FAIL)");
+    private void elect() {
+        successors.add(subject);
+        enter(new State.Elected());
     }
 
-    private void trust(String peer) {
-        enter(State.TRUSTS, peer, "trusted " + PEER + " again");
+    private void handOver() {
+        enter(new State.Ordered(false));
+        begin(new State.HandingOver());
+    }
+
+    private void abandonOrder() {
+        end(State.HandingOver.class);
+        enter(new State.OrderAbandoned());
     }
 
     private void onMilestone(Milestone milestone) {
         switch (milestone) {
-            case Milestone.Elected e ->
-                    enter(
-                            State.CANDIDATE,
-                            "led the failover of "
-                                    + e.master()
-                                    + (e.forced()
-                                            ? " by order"
-                                            : " with %s of %s votes"
-                                                    .formatted(e.votes(), e.voters())));
-            case Milestone.Switched e ->
-                    enter(State.SWITCHED, "announced " + e.to().port() + " for " + e.master());
+            case Milestone.Elected e -> enter(new State.Leads(e.master(), e.forced(), e.votes(), e.voters()));
+            case Milestone.Promoted e -> states.enter(nanos, Integer.toString(e.replica().port()), new State.Elected());
+            case Milestone.Switched e -> enter(new State.Switched(e.master(), Integer.toString(e.to().port())));
             default -> {}
         }
     }
 
-    private void onLogLine(EventLogEntry entry) {
-        String line = entry.text();
-        switch (entry.serverEvent()) {
-            case TILT_ENTERED -> enter(State.TILT, "stayed in TILT");
-            case TILT_EXITED -> enter(State.UNTILTED, "left TILT");
-            case MASTER_LINK_LOST -> loseLink();
-            case CONNECTING_TO_MASTER -> {
-                sentRequests.remove(subject);
-                if (!states.isIn(subject, State.LINK_DOWN)) loseLink();
-            }
-            case FULL_SYNC_STARTED ->
-                    enter(State.SYNCING, master(), "ran a full sync from " + PEER);
-            case FULL_SYNC_LOADED ->
-                    enter(State.FULLY_SYNCED, master(), "caught up by a full sync");
-            case PARTIAL_SYNC_ACCEPTED -> {
-                // A master logs the request before it knows that no snapshot is needed.
-                states.retract(subject, State.WAITING);
-                // A dual-channel sync continues the stream while its snapshot is on the way.
-                if (!states.isIn(subject, State.SYNCING))
-                    enter(State.PARTIALLY_SYNCED, master(), "caught up by a partial sync");
-            }
-            case REPLICA_OVERFLOWED ->
-                    enter(State.SETBACK, "dropped a replica whose output buffer was full");
-            case REPLICA_TIMED_OUT -> enter(State.SETBACK, "dropped a replica after repl-timeout");
-            case SAVE_FAILED, AOF_FAILED -> {
-                if (entry.level() == Log.Level.WARNING) enter(State.SAVE_FAILING, "failed to save");
-            }
-            case PSYNC_SENT -> onSyncRequest(subject, sentRequests);
-            case SYNC_REQUESTED ->
-                    ServerEvent.replicaOf(line)
-                            .ifPresent(replica -> onSyncRequest(replica, acceptedRequests));
-            case SAVE_FINISHED, AOF_RECOVERED -> enter(State.SAVING, "saved again");
-            case LOAD_FAILED, REPLAY_FAILED, CRASHED ->
-                    enter(State.SETBACK, "logged \"" + line + "\"");
-            default -> {
-                if (SentinelLine.isEvent(line))
-                    SentinelLine.read(line, StateReader::describeAbort)
-                            .ifPresent(text -> enter(State.SETBACK, text));
-                else
-                    ServerEvent.masterOf(line)
-                            .ifPresentOrElse(
-                                    master -> follow(Integer.toString(master.port())),
-                                    () -> countLinkError(entry));
-            }
-        }
-    }
-
     private void onSentinelView(SentinelViewEvent view) {
-        String peer = view.instance();
         switch (view.kind()) {
-            case SDOWN -> enter(State.SUSPECTS, peer, "saw " + PEER + " down (SDOWN)");
-            case ODOWN -> enter(State.CONVICTS, peer, "had a quorum against " + PEER + " (ODOWN)");
-            case SDOWN_CLEARED -> trust(peer);
-            case DEMOTED -> enter(State.CANDIDATE, "demoted " + peer);
+            case SDOWN -> enter(new State.Suspects(view.instance(), true));
+            case ODOWN -> enter(new State.Convicts(view.instance(), true));
+            case SDOWN_CLEARED -> enter(new State.Trusts(view.instance()));
+            case DEMOTED -> enter(new State.Demoted(view.instance()));
             // The replica reports that it follows another master.
             case REPOINTED -> {}
         }
     }
 
-    private static @Nullable String describeAbort(SentinelLine line) {
-        return line.isAbort()
-                ? "gave up the failover of %s (%s)".formatted(line.masterName(), line.abortReason())
-                : null;
-    }
-
-    private void follow(String master) {
-        if (master().equals(master)) return;
-        enter(State.REPLICA, master, "followed " + PEER);
+    private void onLogLine(EventLogEntry entry) {
+        String line = entry.text();
+        ServerEvent event = entry.serverEvent();
+        if (entry.level() == Log.Level.WARNING)
+            IncompatibleSnapshotMatcher.find(line).ifPresent(reason -> enter(new State.SnapshotRefused(reason)));
+        switch (event) {
+            case TILT_ENTERED -> enter(new State.Tilt());
+            case TILT_EXITED -> enter(new State.Untilted());
+            case SAVE_FAILED, AOF_FAILED -> {
+                if (entry.level() == Log.Level.WARNING) enter(new State.SaveFailing());
+            }
+            case SAVE_FINISHED -> {
+                enter(new State.Saving());
+                enter(new State.Saved(false));
+            }
+            case FINAL_SAVE_STARTED -> enter(new State.Saved(true));
+            case AOF_RECOVERED -> enter(new State.Saving());
+            case LOAD_FAILED, REPLAY_FAILED, CRASHED -> enter(new State.FatalLine(line));
+            default -> {
+                if (SentinelLine.isEvent(line)) SentinelLine.read(line, StateReader::stepOf).ifPresent(this::enter);
+                else links.onLine(entry, event);
+            }
+        }
         // A master that becomes a replica forgets its open slots.
-        for (String open : openedSlots.getOrDefault(subject, List.of()))
-            enterSlot(State.SLOT_CLOSED, open, "end of " + open);
-        openedSlots.remove(subject);
-        loseLink();
+        if (openedSlots.containsKey(subject) && !links.masterOf(subject).isEmpty())
+            openedSlots.remove(subject).forEach(open -> enterSlot(open, new State.SlotClosed()));
     }
 
-    /// A replica waits once both ends have logged its request. Real logs have no order within a
-    /// millisecond, so the master's line can precede all that the replica logged on its way there.
-    private void onSyncRequest(String replica, Set<String> requestsOfOneEnd) {
-        requestsOfOneEnd.add(replica);
-        if (!sentRequests.contains(replica) || !acceptedRequests.contains(replica)) return;
-        sentRequests.remove(replica);
-        acceptedRequests.remove(replica);
-        if (states.isIn(replica, State.LINK_DOWN))
-            states.enter(
-                    nanos,
-                    replica,
-                    State.WAITING,
-                    masterOf(replica),
-                    "waited for a snapshot of " + PEER);
+    private static @Nullable State stepOf(SentinelLine line) {
+        return switch (line.type()) {
+            case "+try-failover" -> new State.TriesFailover(line.masterName());
+            case "+selected-slave" -> new State.SelectedReplica(line.masterName());
+            default -> line.isAbort() ? new State.GaveUp(line.masterName(), line.abortReason()) : null;
+        };
     }
 
-    /// A promoted replica logs the loss of its link too.
-    private void loseLink() {
-        if (master().isEmpty()) return;
-        linkErrors.remove(subject);
-        enter(State.LINK_DOWN, master(), LINK_DOWN);
+    private String nameOf(LoggedNodeName node) {
+        return names.of(node.id());
     }
 
-    /// The warning that a replica logs most often says why its link is down.
-    private void countLinkError(EventLogEntry entry) {
-        if (entry.level() != Log.Level.WARNING
-                || !states.isIn(subject, State.LINK_DOWN)
-                || entry.text().endsWith("bye bye...")) return;
-        var counts = linkErrors.computeIfAbsent(subject, _ -> new HashMap<>());
-        int count = counts.merge(entry.text(), 1, Integer::sum);
-        if (counts.values().stream().allMatch(other -> other <= count))
-            states.reword(subject, State.LINK_DOWN, _ -> LINK_DOWN + " (" + entry.text() + ")");
+    private static String textIn(EventLogEntry entry, String detail) {
+        return entry.detail(detail, Object.class).map(Object::toString).orElse("");
     }
 
-    private String master() {
-        return masterOf(subject);
+    private static long nanosIn(EventLogEntry entry) {
+        return entry.detail(PlatformEvents.NANOS, Long.class).orElse(0L);
     }
 
-    /// Returns a node's master, or "" if it is no replica.
-    private String masterOf(String node) {
-        return states.find(node, Aspect.ROLE)
-                .filter(role -> role.state() == State.REPLICA)
-                .map(Change::peer)
-                .orElse("");
+    private static List<String> nodesIn(EventLogEntry entry) {
+        return entry.detail(WorldEvent.NODES, String.class).map(nodes -> List.of(nodes.split(" "))).orElse(List.of());
     }
 
-    private void enter(State state, String text) {
-        enter(state, "", text);
+    private void enter(State state) {
+        states.enter(nanos, subject, state);
     }
 
-    private void enter(State state, String peer, String text) {
-        states.enter(nanos, subject, state, peer, text);
+    /// Begins a state that has no aspect, and lasts until [#end] is called with its class.
+    private void begin(State state) {
+        states.enter(nanos, subject, state.getClass(), state);
+    }
+
+    private void end(Object key) {
+        states.end(nanos, subject, key);
     }
 }

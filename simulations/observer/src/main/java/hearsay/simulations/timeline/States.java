@@ -1,6 +1,9 @@
 package hearsay.simulations.timeline;
+import java.util.Set;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import hearsay.simulations.timeline.StateKind.Aspect;
 
-import hearsay.simulations.timeline.State.Aspect;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -10,91 +13,78 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/// The changes so far, with the current state of each subject.
+/// The spans so far, with those that are still open for each subject.
 final class States {
+    private final List<Span<?>> spans = new ArrayList<>();
 
-    /// @param about tells apart the states of one aspect that can hold together
-    private record Key(Aspect aspect, String about) {}
+    /// The indexes of the open spans, by subject and key. The order of iteration has no effect.
+    private final Map<String, Map<Object, Integer>> current = new HashMap<>();
 
-    private final List<Change> changes = new ArrayList<>();
-
-    /// The indexes of the current changes, by subject. The order of iteration has no effect.
-    private final Map<String, Map<Key, Integer>> current = new HashMap<>();
-
-    /// The index of the change that each change has ended.
+    /// The index of the span that each span has ended.
     private final Map<Integer, Integer> predecessors = new HashMap<>(); // never iterated
 
     private final BitSet retracted = new BitSet();
 
-    List<Change> changes() {
-        return IntStream.range(0, changes.size())
-                .filter(index -> !retracted.get(index))
-                .mapToObj(changes::get)
-                .toList();
+    List<Span<?>> spans() {
+        return IntStream.range(0, spans.size()).filter(index -> !retracted.get(index)).<Span<?>>mapToObj(spans::get).toList();
     }
 
-    /// Adds a change, unless its subject is in that state already.
-    void enter(long nanos, String subject, State state, String peer, String text) {
-        if (state.aspect == Aspect.NONE) {
-            add(new Change(nanos, nanos, subject, state, peer, text, ""));
-            return;
-        }
-        var key = new Key(state.aspect, isPerPeer(state.aspect) ? peer : "");
+    /// Begins a state, or adds a single event.
+    void enter(long nanos, String subject, State state) {
+        Aspect aspect = StateKind.of(state).aspect;
+        if (aspect == Aspect.NONE) add(new Span<>(nanos, nanos, subject, state));
+        else enter(nanos, subject, aspect == Aspect.OPINION ? state.peer() : aspect, state);
+    }
+
+    /// Begins a state in place of the one with the same key, unless they are equal.
+    void enter(long nanos, String subject, Object key, State state) {
         Integer index = of(subject).get(key);
-        if (index == null && state.display == State.Display.END && state != State.SERVING) return;
+        if (index == null && StateKind.of(state).isEnding() && !(state instanceof State.Serving)) return;
         if (index != null) {
-            Change former = changes.get(index);
-            if (former.state() == state && former.peer().equals(peer)) return;
-            changes.set(index, former.endedAt(nanos));
-            predecessors.put(changes.size(), index);
+            if (spans.get(index).state().equals(state)) return;
+            end(nanos, subject, key);
+            predecessors.put(spans.size(), index);
         }
-        of(subject).put(key, changes.size());
-        add(new Change(nanos, Change.OPEN, subject, state, peer, text, ""));
+        of(subject).put(key, spans.size());
+        add(new Span<>(nanos, Span.OPEN, subject, state));
     }
 
-    void add(Change change) {
-        changes.add(change);
+    void add(Span<?> span) {
+        spans.add(span);
     }
 
-    /// Withdraws a current state that has proved wrong, so that the one before it still holds.
-    void retract(String subject, State state) {
-        var key = new Key(state.aspect, "");
-        Integer index = of(subject).get(key);
-        if (index == null || changes.get(index).state() != state) return;
+    void end(long nanos, String subject, Object key) {
+        Integer index = of(subject).remove(key);
+        if (index != null) spans.set(index, spans.get(index).endedAt(nanos));
+    }
+
+    /// Ends the states of a subject, except those with certain keys.
+    void endAllBut(long nanos, String subject, Set<?> keys) {
+        for (Object key : List.copyOf(of(subject).keySet())) if (!keys.contains(key)) end(nanos, subject, key);
+    }
+
+    /// Withdraws an open state that has proved wrong, so that the one before it still holds.
+    void retract(String subject, Aspect aspect) {
+        Integer index = of(subject).get(aspect);
         Integer former = predecessors.get(index);
-        if (former == null) return;
+        if (index == null || former == null) return;
         retracted.set(index);
-        changes.set(former, changes.get(former).endedAt(Change.OPEN));
-        of(subject).put(key, former);
+        spans.set(former, spans.get(former).endedAt(Span.OPEN));
+        of(subject).put(aspect, former);
     }
 
-    /// Ends all states of a subject, as the exit of its process does.
-    void endAll(long nanos, String subject) {
-        for (int index : of(subject).values())
-            changes.set(index, changes.get(index).endedAt(nanos));
-        of(subject).clear();
+    /// Replaces an open state, when more is known about it.
+    void amend(String subject, State state) {
+        int index = Objects.requireNonNull(of(subject).get(StateKind.of(state).aspect));
+        spans.set(index, new Span<>(spans.get(index).fromNanos(), Span.OPEN, subject, state));
     }
 
-    Optional<Change> find(String subject, Aspect aspect) {
-        return Optional.ofNullable(of(subject).get(new Key(aspect, ""))).map(changes::get);
+    @Nullable State get(String subject, Aspect aspect) {
+        Integer index = of(subject).get(aspect);
+        return index == null ? null : spans.get(index).state();
     }
 
-    boolean isIn(String subject, State state) {
-        return find(subject, state.aspect).filter(change -> change.state() == state).isPresent();
-    }
-
-    /// Changes the text of a current state, when more is known about it.
-    void reword(String subject, State state, UnaryOperator<String> wording) {
-        Integer index = of(subject).get(new Key(state.aspect, ""));
-        if (index == null || changes.get(index).state() != state) return;
-        changes.set(index, changes.get(index).withText(wording.apply(changes.get(index).text())));
-    }
-
-    private Map<Key, Integer> of(String subject) {
+    private Map<Object, Integer> of(String subject) {
         return current.computeIfAbsent(subject, _ -> new HashMap<>());
-    }
-
-    private static boolean isPerPeer(Aspect aspect) {
-        return aspect == Aspect.OPINION || aspect == Aspect.SLOT || aspect == Aspect.FAULT;
     }
 }

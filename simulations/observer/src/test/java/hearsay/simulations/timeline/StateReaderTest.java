@@ -18,18 +18,18 @@ class StateReaderTest {
     @ValueSource(ints = {0, 1, 2, 3, 4})
     void partial_sync_ignores_the_order_of_two_logs_within_a_millisecond(int position) {
         assertThat(reconnect(position, "Successful partial resynchronization with master.", 0))
-                .containsExactly(State.LINK_DOWN, State.PARTIALLY_SYNCED);
+                .containsExactly(StateKind.LINK_DOWN, StateKind.PARTIALLY_SYNCED);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
     void full_sync_ignores_the_order_of_two_logs_within_a_millisecond(int position) {
         assertThat(reconnect(position, "Full resync from master: 8de1:14", 5_000_000_000L))
-                .containsExactly(State.LINK_DOWN, State.WAITING, State.SYNCING);
+                .containsExactly(StateKind.LINK_DOWN, StateKind.WAITING, StateKind.SYNCING);
     }
 
     /// @param position the number of the replica's lines that precede the master's
-    private static List<State> reconnect(int position, String reply, long replyDelayNanos) {
+    private static List<StateKind> reconnect(int position, String reply, long replyDelayNanos) {
         List<EventLogEntry> entries = new ArrayList<>();
         entries.add(line(LOST_NANOS, "7001", "Connection with master lost."));
         entries.add(line(LOST_NANOS, "7001", "MASTER <-> REPLICA sync started"));
@@ -40,10 +40,7 @@ class StateReaderTest {
                 line(LOST_NANOS, "7000", "Replica 127.0.0.1:7001 asks for synchronization"));
         entries.addFirst(line(1, "7001", "MASTER <-> REPLICA sync: Finished with success"));
         entries.addFirst(line(0, "7001", "Connecting to MASTER 127.0.0.1:7000"));
-        return Timeline.of(entries, new NodeNames(), LOST_NANOS, 10 * LOST_NANOS)
-                .duringScenario()
-                .stream()
-                .map(Change::state)
+        return Timeline.of(entries, new NodeNames()).listedSince(LOST_NANOS).stream().map(Span::kind)
                 .toList();
     }
 

@@ -218,8 +218,7 @@ public final class RealScenarioRun {
                     invariants.check(polls, eventLog.entries(), healedNanos, history);
             if (scenario.readsReplicas()) findings = compareReplicas(testbed).addTo(findings);
             var service =
-                    ServiceHistory.of(
-                            eventLog.entries(),
+                    ServiceHistory.of(eventLog,
                             history,
                             scenario.world(),
                             scheduler,
@@ -239,7 +238,7 @@ public final class RealScenarioRun {
                                     .map(verdict ->
                                             wasReadBack ? verdict : withoutReadBack(verdict))
                                     .toList(),
-                            metrics(eventLog, service, findings, recovery),
+                            metrics(service, findings, recovery),
                             eventLog,
                             history,
                             eventLog.hash() ^ history.hash(),
@@ -490,17 +489,15 @@ public final class RealScenarioRun {
                 : verdict;
     }
 
-    private List<Metric> metrics(
-            EventLog eventLog,
-            ServiceHistory service,
+    private List<Metric> metrics(ServiceHistory service,
             CheckResults findings,
             Optional<Recovery> recovery) {
         List<Metric> metrics = new ArrayList<>(FailoverMetrics.of(service, history));
         metrics.addAll(ClientMetrics.of(service, history, scenario.world()));
-        var timeline = service.timeline(eventLog.names());
+        
         metrics.addAll(
-                TimelineMetrics.of(service, timeline, scenario.world().isCluster(), metrics));
-        metrics.addAll(MissedMessages.of(history, timeline));
+                TimelineMetrics.of(service, scenario.world().isCluster(), metrics));
+        metrics.addAll(MissedMessages.of(history, service.timeline()));
         metrics.addAll(findings.metrics());
         // The probe adds only what the clients did not measure, so that a name has one value.
         for (Metric probed : recovery.map(Recovery::metrics).orElse(List.of()))

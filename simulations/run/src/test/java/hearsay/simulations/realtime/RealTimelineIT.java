@@ -1,4 +1,6 @@
 package hearsay.simulations.realtime;
+import hearsay.simulations.timeline.StateKind;
+import hearsay.simulations.timeline.Span;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,8 +8,6 @@ import hearsay.simulations.check.MetricId;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
-import hearsay.simulations.timeline.Change;
-import hearsay.simulations.timeline.State;
 import hearsay.tiers.ExternalTools;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -40,13 +40,13 @@ class RealTimelineIT {
             launcher.launch(group, scenario.world());
             RunResult result = new RealScenarioRun(group, scenario, 1).run().result();
 
-            assertThat(result.timeline().atStart())
-                    .extracting(Change::state)
-                    .contains(State.INITIAL_MASTER, State.REPLICA, State.FULLY_SYNCED);
-            assertThat(result.timeline().duringScenario())
-                    .extracting(Change::state)
+            assertThat(result.service().timeline().before(nanos -> nanos >= 0).spans())
+                    .extracting(Span::kind)
+                    .contains(StateKind.INITIAL_MASTER, StateKind.REPLICA, StateKind.FULLY_SYNCED);
+            assertThat(result.service().changes())
+                    .extracting(Span::kind)
                     .containsExactlyInAnyOrder(
-                            State.ACTION, State.LINK_DOWN, State.PARTIALLY_SYNCED);
+                            StateKind.ACTION, StateKind.LINK_DOWN, StateKind.PARTIALLY_SYNCED);
             assertThat(MetricId.TIME_WITHOUT_REPLICA.find(result.metrics()).orElseThrow())
                     .isLessThan(3_000);
             group.markSucceeded();

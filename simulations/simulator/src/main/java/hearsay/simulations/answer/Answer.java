@@ -4,7 +4,6 @@ import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.testbed.OwnDefaults;
-import hearsay.simulations.timeline.TimelineText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -54,7 +53,7 @@ public record Answer(
                 answer.findings,
                 answer.verdict,
                 "",
-                TimelineText.of(result.timeline()));
+                TimelineText.of(result));
     }
 
     /// Returns the answer to the runs of one scenario.

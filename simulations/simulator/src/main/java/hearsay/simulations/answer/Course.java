@@ -1,81 +1,73 @@
 package hearsay.simulations.answer;
+import hearsay.simulations.timeline.StateKind;
+import hearsay.simulations.timeline.Span;
+import java.util.Optional;
+import hearsay.simulations.shard.ShardHistory.Failover;
 
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.shard.ShardHistory;
 import hearsay.simulations.text.Durations;
-import hearsay.simulations.timeline.Change;
-import hearsay.simulations.timeline.Line;
 import hearsay.simulations.timeline.State;
 import hearsay.simulations.timeline.Timeline;
-import hearsay.simulations.timeline.TimelineText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
 /// The course of events in a run, short enough to keep for thousands of runs.
 ///
-/// @param headline a sentence on the main event; "" if the state of no node changed
-/// @param kind the same text for all runs that went alike, such as `1 failover and 1 full sync`
-public record Course(String headline, String kind, TimelineText timeline) {
+/// @param firstFailover the first of `failoverCount`
+/// @param mainLine the line of the main event in a run without a failover; empty if the state of no node changed
+public record Course(int failoverCount, Optional<Failover> firstFailover, Optional<Line> mainLine, Counts counts, TimelineText timeline) {
     /// More lines than a glance takes in need `--all`.
     public static final int MAX_ROWS = 12;
 
-    static Course of(RunResult result) {
-        Timeline timeline = result.timeline();
-        List<Change> changes = timeline.duringScenario();
-        var text = TimelineText.of(timeline).shortened(MAX_ROWS, _ -> 1);
-        return new Course(headlineOf(result.shards(), changes, text), kindOf(changes), text);
-    }
-
-    private static String headlineOf(ShardHistory shards, List<Change> changes, TimelineText text) {
-        if (shards.failovers().size() > 1)
-            return "Masters were replaced %s times.".formatted(shards.failovers().size());
-        for (var failover : shards.failovers()) {
-            long nanos = failover.durationNanos().orElse(0);
-            return "%s replaced %s%s."
-                    .formatted(
-                            failover.successor(),
-                            failover.master(),
-                            nanos > 0 ? " after " + Durations.formatNanos(nanos) : "");
+    /// Runs with equal counts went alike.
+    public record Counts(long promotions, long fullSyncs, long partialSyncs) {
+        String describe() {
+            List<String> parts = new ArrayList<>();
+            parts.add(promotions == 0 ? "no promotion" : Words.counted(promotions, "promotion"));
+            if (fullSyncs > 0) parts.add(Words.counted(fullSyncs, "full sync"));
+            if (partialSyncs > 0) parts.add(Words.counted(partialSyncs, "partial sync"));
+            return Words.list(parts);
         }
-
-        for (Line line : text.lines())
-            if (line.isNotable() && !line.subjects().isEmpty())
-                return line.sentence().replaceFirst(" \\(.{20,}", "") + ".";
-        List<Change> syncs =
-                changes.stream()
-                        .filter(each ->
-                                each.state() == State.FULLY_SYNCED
-                                        || each.state() == State.PARTIALLY_SYNCED)
-                        .toList();
-        if (syncs.size() == 1)
-            return syncs.getFirst().subject()
-                    + " "
-                    + syncs.getFirst().describe()
-                    + ", and no master was replaced.";
-        return text.lines().stream()
-                .filter(line -> !line.subjects().isEmpty() && line.reply().isEmpty())
-                .max(Comparator.comparingInt(Line::weight))
-                .map(line -> line.sentence() + ".")
-                .orElse("");
     }
 
-    private static String kindOf(List<Change> changes) {
-        List<String> parts = new ArrayList<>();
-        long promotions = count(changes, State.MASTER);
-        parts.add(promotions == 0 ? "no promotion" : counted(promotions, "promotion"));
-        long full = count(changes, State.SYNCING);
-        if (full > 0) parts.add(counted(full, "full sync"));
-        long partial = count(changes, State.PARTIALLY_SYNCED);
-        if (partial > 0) parts.add(counted(partial, "partial sync"));
-        return Mechanism.list(parts);
+    static Course of(RunResult result) {
+        List<Span<?>> changes = result.service().changes();
+        List<Failover> failovers = result.shards().failovers();
+        var text = TimelineText.of(result).shortened(MAX_ROWS, _ -> 1);
+        return new Course(failovers.size(), failovers.stream().findFirst(), findMainLine(changes, text.lines()),
+                new Counts(count(changes, StateKind.MASTER), count(changes, StateKind.SYNCING), count(changes, StateKind.PARTIALLY_SYNCED)), text);
     }
 
-    private static long count(List<Change> changes, State state) {
-        return changes.stream().filter(change -> change.state() == state).count();
+    private static Optional<Line> findMainLine(List<Span<?>> changes, List<Line> shown) {
+        List<Line> lines = shown.stream().filter(line -> !line.subjects().isEmpty() || line.clauses().getFirst().state() instanceof State.Failing).toList();
+        List<Span<?>> syncs = changes.stream().filter(span -> isSync(span.state())).toList();
+        return lines.stream().filter(Line::isNotable).findFirst()
+                .or(() -> syncs.size() == 1 ? Optional.of(lineOf(syncs.getFirst())) : Optional.empty())
+                .or(() -> lines.stream().filter(line -> line.reply().isEmpty()).max(Comparator.comparingInt(Line::weight)));
     }
 
-    static String counted(long count, String noun) {
-        return count + " " + noun + (count == 1 ? "" : "s");
+    private static boolean isSync(State state) {
+        return state instanceof State.FullySynced || state instanceof State.PartiallySynced;
+    }
+
+    private static Line lineOf(Span<?> span) {
+        var clause = new Line.Clause(span.state(), List.of(span.state().peer()), Optional.empty(), 1, 0);
+        return new Line(0, List.of(span.subject()), List.of(clause), 1, 1, false);
+    }
+
+    private static long count(List<Span<?>> changes, StateKind kind) {
+        return changes.stream().filter(span -> span.kind() == kind).count();
+    }
+
+    /// Returns a sentence on the main event; "" if there was none.
+    String headline() {
+        if (failoverCount > 1) return "Masters were replaced %s times.".formatted(failoverCount);
+        if (firstFailover.isPresent()) {
+            long nanos = firstFailover.get().durationNanos().orElse(0);
+            return "%s replaced %s%s.".formatted(firstFailover.get().successor(), firstFailover.get().master(), nanos > 0 ? " after " + Durations.formatNanos(nanos) : "");
+        }
+        return mainLine.map(line -> StateText.of(line, false) + (isSync(line.clauses().getFirst().state()) ? ", and no master was replaced." : ".")).orElse("");
     }
 }

@@ -1,4 +1,5 @@
 package hearsay.simulations.answer;
+import java.util.LinkedHashMap;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,11 +28,9 @@ final class Courses {
 
     /// Counts the runs of each kind, as in `9 runs had 1 promotion; 1 had no promotion (seed 4).`
     static String describeKinds(List<RunSummary> runs) {
-        Map<String, List<Long>> seeds = new TreeMap<>();
-        for (RunSummary run : runs)
-            if (!run.course().kind().isEmpty())
-                seeds.computeIfAbsent(run.course().kind(), _ -> new ArrayList<>()).add(run.seed());
-        if (seeds.size() == 1) return "Each run had " + seeds.keySet().iterator().next() + ".";
+        Map<Course.Counts, List<Long>> seeds = new LinkedHashMap<>();
+for (RunSummary run : runs) seeds.computeIfAbsent(run.course().counts(), _ -> new ArrayList<>()).add(run.seed());
+if (seeds.size() == 1) return "Each run had " + runs.getFirst().course().counts().describe() + ".";
         var kinds =
                 seeds.entrySet().stream()
                         .sorted(Comparator.comparingInt(kind -> -kind.getValue().size()))
@@ -42,12 +41,12 @@ final class Courses {
                     parts.isEmpty()
                             ? "%s had %s"
                                     .formatted(
-                                            Course.counted(kind.getValue().size(), "run"),
-                                            kind.getKey())
+                                            Words.counted(kind.getValue().size(), "run"),
+                                            kind.getKey().describe())
                             : "%s had %s (seed %s)"
                                     .formatted(
                                             kind.getValue().size(),
-                                            kind.getKey(),
+                                            kind.getKey().describe(),
                                             Collections.min(kind.getValue())));
         int others = kinds.stream().skip(MAX_KINDS).mapToInt(kind -> kind.getValue().size()).sum();
         if (others > 0) parts.add(others + " went otherwise");

@@ -133,7 +133,7 @@ final class DisruptionDetector implements MechanismDetector {
                                 rollout.kind(),
                                 Durations.formatNanos(result.nanos() - rollout.startNanos()));
         boolean isRefused = rollout.kind() == Cause.DRAIN && !refused.isEmpty();
-        if (isRefused) sentence += ": the disruption budget protects " + Mechanism.list(refused);
+        if (isRefused) sentence += ": the disruption budget protects " + Words.list(refused);
         if (!unready.isEmpty())
             sentence +=
                     "%s%s %s not ready"
@@ -152,6 +152,6 @@ final class DisruptionDetector implements MechanismDetector {
     }
 
     private static String names(List<NodeStatuses.Status> some) {
-        return Mechanism.list(some.stream().map(node -> node.name).toList());
+        return Words.list(some.stream().map(node -> node.name).toList());
     }
 }

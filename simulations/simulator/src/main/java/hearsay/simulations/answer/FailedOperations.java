@@ -48,7 +48,7 @@ public record FailedOperations(long total, SortedMap<String, Long> errors) {
                 .formatted(
                         Unit.COUNT.format(count()),
                         Unit.COUNT.format(total),
-                        Mechanism.list(kinds));
+                        Words.list(kinds));
     }
 
     private static String describe(String error, long count) {

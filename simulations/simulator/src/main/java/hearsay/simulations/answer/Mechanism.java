@@ -27,17 +27,5 @@ public record Mechanism(Kind kind, String sentence, String remedy) {
         OUT_OF_MEMORY
     }
 
-    private static final List<String> TIMES =
-            List.of("once", "twice", "three times", "four times", "five times");
-
-    static String times(int count) {
-        return count <= TIMES.size() ? TIMES.get(count - 1) : count + " times";
-    }
-
-    /// Returns `7000, 7001 and 7002`.
-    static String list(Collection<String> names) {
-        List<String> all = List.copyOf(names);
-        if (all.size() == 1) return all.getFirst();
-        return String.join(", ", all.subList(0, all.size() - 1)) + " and " + all.getLast();
-    }
+    
 }

@@ -103,10 +103,7 @@ record MissedFailover(String reason, String remedy, boolean neededOperator) {
             master = Objects.requireNonNull(nodes.get(lost.master()));
             long sinceNanos = absentSinceNanos();
             isDetected =
-                    result.timeline().changes().stream()
-                            .anyMatch(change ->
-                                    change.state() == State.CONVICTS
-                                            && change.peer().equals(lost.master())
+                    result.service().timeline().all(State.Convicts.class).stream().anyMatch(change -> change.state().peer().equals(lost.master())
                                             && change.isActiveAt(sinceNanos));
             for (EventLogEntry entry : result.eventLog().entries()) {
                 if (entry.nanos() >= untilNanos) break;
@@ -305,7 +302,7 @@ record MissedFailover(String reason, String remedy, boolean neededOperator) {
             if (outdatedReplicas.containsAll(replicas))
                 return Optional.of(
                         "the data of %s is too old for cluster-replica-validity-factor"
-                                .formatted(Mechanism.list(replicas)));
+                                .formatted(Words.list(replicas)));
             if (hasElection) return Optional.of("no election was won in time");
             boolean isForbidden =
                     replicas.stream()

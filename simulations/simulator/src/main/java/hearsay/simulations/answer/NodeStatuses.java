@@ -126,7 +126,7 @@ final class NodeStatuses {
     }
 
     static @Nullable Cause causeOf(EventLogEntry entry) {
-        return PlatformEvents.detail(entry, PlatformEvents.CAUSE, Cause.class).orElse(null);
+        return entry.detail(PlatformEvents.CAUSE, Cause.class).orElse(null);
     }
 
     void apply(EventLogEntry entry) {

@@ -31,7 +31,7 @@ final class OutOfMemory {
             var nodes = kills.stream().map(MemoryReport.Kill::node).distinct().sorted().toList();
             sentence +=
                     " Memory runs out %s in all, on %s."
-                            .formatted(Mechanism.times(kills.size()), Mechanism.list(nodes));
+                            .formatted(Words.times(kills.size()), Words.list(nodes));
         }
         return Optional.of(new Mechanism(Mechanism.Kind.OUT_OF_MEMORY, sentence, remedy(first)));
     }

@@ -53,11 +53,11 @@ final class ProbeKillDetector implements MechanismDetector {
             (node.stall == Cause.SAVE ? killedWhileSaving : killedOtherwise)
                     .put(
                             node.name,
-                            PlatformEvents.detail(entry, PlatformEvents.NANOS, Long.class)
+                            entry.detail(PlatformEvents.NANOS, Long.class)
                                     .orElseThrow());
         if (!entry.is(PlatformEvents.PROBE_KILL)) return;
         var probe =
-                PlatformEvents.has(entry, PlatformEvents.PROBE, Probe.Kind.STARTUP.keyword())
+                entry.has(PlatformEvents.PROBE, Probe.Kind.STARTUP.keyword())
                         ? Probe.Kind.STARTUP
                         : Probe.Kind.LIVENESS;
         var stall = entry.text().contains("-BUSY") ? Cause.SCRIPT : node.stall;
@@ -106,7 +106,7 @@ final class ProbeKillDetector implements MechanismDetector {
 
     private static String gracePeriodKill(Map<String, Long> killed) {
         return "At the end of the grace period, the kubelet killed "
-                + Mechanism.list(
+                + Words.list(
                         killed.entrySet().stream()
                                 .map(kill ->
                                         kill.getKey()
@@ -117,9 +117,9 @@ final class ProbeKillDetector implements MechanismDetector {
 
     private Mechanism describe(Reason reason, Map<String, Integer> counts) {
         String victims =
-                Mechanism.list(
+                Words.list(
                         counts.entrySet().stream()
-                                .map(kill -> kill.getKey() + " " + Mechanism.times(kill.getValue()))
+                                .map(kill -> kill.getKey() + " " + Words.times(kill.getValue()))
                                 .toList());
         String activity =
                 switch (reason.situation) {

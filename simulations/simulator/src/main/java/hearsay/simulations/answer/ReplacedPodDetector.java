@@ -67,13 +67,13 @@ final class ReplacedPodDetector implements MechanismDetector {
     }
 
     private void onCreated(NodeStatuses.Status node, EventLogEntry entry) {
-        if (PlatformEvents.has(entry, PlatformEvents.HAS_NEW_ADDRESS, true)) moved.add(node.name);
-        if (PlatformEvents.has(entry, PlatformEvents.HAS_EMPTY_VOLUME, true))
+        if (entry.has(PlatformEvents.HAS_NEW_ADDRESS, true)) moved.add(node.name);
+        if (entry.has(PlatformEvents.HAS_EMPTY_VOLUME, true))
             emptied.add(node.name);
         ownerByAddress.put(
-                PlatformEvents.detail(entry, PlatformEvents.ADDRESS, String.class).orElseThrow(),
+                entry.detail(PlatformEvents.ADDRESS, String.class).orElseThrow(),
                 node.name);
-        PlatformEvents.detail(entry, PlatformEvents.FORMER_OWNER, Integer.class)
+        entry.detail(PlatformEvents.FORMER_OWNER, Integer.class)
                 .map(port -> nodes.get(port.toString()))
                 .ifPresent(former -> {
                     String text = node.name + " got the former address of " + former.name;
@@ -141,7 +141,7 @@ final class ReplacedPodDetector implements MechanismDetector {
         add(
                 Mechanism.Kind.RETURNED_EMPTY,
                 "%s came back with an empty volume. A node without its nodes.conf has a new ID, and neither slots nor a master."
-                        .formatted(Mechanism.list(strangers)),
+                        .formatted(Words.list(strangers)),
                 "a persistent volume for nodes.conf");
     }
 
@@ -159,7 +159,7 @@ final class ReplacedPodDetector implements MechanismDetector {
         String subject =
                 moved.size() == world.nodeCount()
                         ? "All " + moved.size() + " nodes"
-                        : Mechanism.list(moved);
+                        : Words.list(moved);
         subject +=
                 moved.size() == 1 ? " came back at a new address" : " came back at new addresses";
         if (world.isCluster() && moved.size() < world.nodeCount())

@@ -62,7 +62,7 @@ final class StaleNameDetector implements MechanismDetector {
     @Override
     public void onEntry(EventLogEntry entry) {
         if (!entry.is(PlatformEvents.STALE_NAME)) return;
-        String name = PlatformEvents.detail(entry, PlatformEvents.NAME, String.class).orElseThrow();
+        String name = entry.detail(PlatformEvents.NAME, String.class).orElseThrow();
         var outage = findOutage(name, entry.nanos());
         if (outage.isEmpty()) return;
         var last = current.get(name);

@@ -84,7 +84,7 @@ final class StallFailoverDetector implements MechanismDetector {
             sentence +=
                     " That happened %s more, because a master stalls for %s to fork %s."
                             .formatted(
-                                    Mechanism.times(forks.size()),
+                                    Words.times(forks.size()),
                                     Durations.format(data.forkTime()),
                                     ByteSizes.format(data.size()));
         }

@@ -108,7 +108,7 @@ final class SyncLoopDetector implements MechanismDetector {
                         .map(ReplicaTimeline::name)
                         .filter(name -> !name.equals(worst.name()))
                         .toList();
-        return others.isEmpty() ? "" : " %s looped too.".formatted(Mechanism.list(others));
+        return others.isEmpty() ? "" : " %s looped too.".formatted(Words.list(others));
     }
 
     private String describeBufferNeed() {

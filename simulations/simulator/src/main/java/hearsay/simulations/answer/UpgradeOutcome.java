@@ -1,7 +1,7 @@
 package hearsay.simulations.answer;
+import hearsay.simulations.serverlog.IncompatibleSnapshotMatcher;
 
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.check.IncompatibleSnapshotMatcher;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.LogLine;
 import hearsay.simulations.eventlog.WorldEvent;

@@ -123,7 +123,7 @@ final class Incidents {
     void onLogEntry(EventLogEntry entry) {
         if (entry.is(Fact.Kind.FILE_UNREADABLE)) unreadableNodes.add(entry.source());
         else if (damagesFiles(entry)
-                || PlatformEvents.has(entry, PlatformEvents.HAS_EMPTY_VOLUME, true))
+                || entry.has(PlatformEvents.HAS_EMPTY_VOLUME, true))
             damagedNodes.add(entry.source());
         if (entry.fact() instanceof Fact.SlotsMoving(int first, int last))
             movedSlots = movedSlots.union(SlotSet.range(first, last));

@@ -32,8 +32,7 @@ record UnfinishedRecovery(InvariantContext context, List<EventLogEntry> entries,
     private Optional<String> findLateKill() {
         return entries.stream()
                 .filter(entry ->
-                        PlatformEvents.has(
-                                entry, PlatformEvents.CAUSE, PlatformEvents.Cause.MEMORY))
+                        entry.has(PlatformEvents.CAUSE, PlatformEvents.Cause.MEMORY))
                 .filter(kill -> kill.nanos() > healedNanos || staysDown(kill))
                 .findFirst()
                 .map(_ -> "a node ran out of memory after the faults had healed");

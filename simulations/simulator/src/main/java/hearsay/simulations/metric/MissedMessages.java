@@ -1,4 +1,5 @@
 package hearsay.simulations.metric;
+import hearsay.simulations.timeline.StateKind;
 
 import hearsay.simulations.check.ClientCall;
 import hearsay.simulations.check.History;
@@ -19,8 +20,8 @@ public final class MissedMessages {
     /// A subscriber needs a moment to connect, and a message a moment to arrive.
     private static final long MARGIN_NANOS = 100_000_000;
 
-    private static final Set<State> FAULTS =
-            Set.of(State.DOWN, State.PAUSED, State.FAULT, State.ACTION);
+    private static final Set<StateKind> FAULTS =
+            Set.of(StateKind.DOWN, StateKind.PAUSED, StateKind.FAULT, StateKind.ACTION);
 
     private MissedMessages() {}
 
@@ -36,10 +37,7 @@ public final class MissedMessages {
                         .max()
                         .orElseThrow();
         boolean missesFault =
-                timeline.changes().stream()
-                        .anyMatch(change ->
-                                FAULTS.contains(change.state())
-                                        && change.nanos() >= until - MARGIN_NANOS);
+                timeline.spans().stream().anyMatch(span -> FAULTS.contains(span.kind()) && span.fromNanos() >= until - MARGIN_NANOS);
         return List.of(
                 MetricId.MISSED_MESSAGES.of(
                         missesFault

@@ -63,10 +63,10 @@ public final class PlatformMetrics {
         String node = entry.source();
         switch (entry.type()) {
             case WorldEvent.PAUSE -> {
-                if (PlatformEvents.has(entry, PlatformEvents.CAUSE, Cause.FORK))
+                if (entry.has(PlatformEvents.CAUSE, Cause.FORK))
                     recordDuration(
                             MetricId.LONGEST_FORK,
-                            PlatformEvents.detail(entry, PlatformEvents.NANOS, Long.class)
+                            entry.detail(PlatformEvents.NANOS, Long.class)
                                     .orElseThrow());
             }
             case PlatformEvents.PROBE_KILL -> count(MetricId.PROBE_KILLS);

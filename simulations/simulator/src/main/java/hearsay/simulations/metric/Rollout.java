@@ -18,14 +18,14 @@ public record Rollout(Cause kind, long startNanos, OptionalLong endNanos) {
         for (var entry : entries) {
             if (!entry.is(PlatformEvents.ROLLOUT)) continue;
             var kind =
-                    PlatformEvents.detail(entry, PlatformEvents.CAUSE, Cause.class).orElseThrow();
-            if (PlatformEvents.has(entry, PlatformEvents.IS_COMPLETE, false)) {
+                    entry.detail(PlatformEvents.CAUSE, Cause.class).orElseThrow();
+            if (entry.has(PlatformEvents.IS_COMPLETE, false)) {
                 rollouts.add(new Rollout(kind, entry.nanos(), OptionalLong.empty()));
                 continue;
             }
             long startNanos =
                     entry.nanos()
-                            - PlatformEvents.detail(entry, PlatformEvents.NANOS, Long.class)
+                            - entry.detail(PlatformEvents.NANOS, Long.class)
                                     .orElseThrow();
             rollouts.set(
                     rollouts.indexOf(new Rollout(kind, startNanos, OptionalLong.empty())),

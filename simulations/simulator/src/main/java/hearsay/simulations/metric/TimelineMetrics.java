@@ -1,4 +1,6 @@
 package hearsay.simulations.metric;
+import hearsay.simulations.timeline.StateKind;
+import hearsay.simulations.timeline.Span;
 
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
@@ -7,7 +9,6 @@ import hearsay.simulations.replica.ReplicaTimeline;
 import hearsay.simulations.shard.ServiceHistory;
 import hearsay.simulations.shard.ShardHistory;
 import hearsay.simulations.shard.ShardHistory.Tenure;
-import hearsay.simulations.timeline.Change;
 import hearsay.simulations.timeline.State;
 import hearsay.simulations.timeline.Timeline;
 import java.util.ArrayList;
@@ -25,8 +26,8 @@ public final class TimelineMetrics {
 
     /// @param others the metrics of the run so far
     public static List<Metric> of(
-            ServiceHistory service, Timeline timeline, boolean isCluster, List<Metric> others) {
-        Reading withoutReplica = timeWithoutReplica(service.shards(), timeline);
+            ServiceHistory service, boolean isCluster, List<Metric> others) {
+        Reading withoutReplica = timeWithoutReplica(service.shards(), service.timeline());
         if (MetricId.PEAK_REPLICATION_LAG.find(others).orElse(0)
                 > withoutReplica.high() + MAX_LAG_MILLIS)
             withoutReplica =
@@ -49,20 +50,20 @@ public final class TimelineMetrics {
                                                         node -> node.countPartialSyncsAfter(start))
                                                 .sum()),
                                 MetricId.TIME_WITHOUT_REPLICA.of(withoutReplica)));
-        if (isCluster) metrics.add(MetricId.TIME_WITH_OPEN_SLOT.of(timeWithOpenSlot(timeline)));
+        if (isCluster) metrics.add(MetricId.TIME_WITH_OPEN_SLOT.of(timeWithOpenSlot(service.shards(), service.timeline())));
         return metrics;
     }
 
-    private static Reading timeWithOpenSlot(Timeline timeline) {
+    private static Reading timeWithOpenSlot(ShardHistory shards, Timeline timeline) {
         long nanos = 0;
-        long countedUntil = timeline.startNanos();
-        for (Change change : timeline.changes()) {
-            if (change.state() != State.SLOT_OPEN) continue;
-            long until = Math.min(change.untilNanos(), timeline.endNanos());
-            nanos += Math.max(0, until - Math.max(change.nanos(), countedUntil));
+        long countedUntil = shards.startNanos();
+        for (Span<?> span : timeline.spans()) {
+            if (span.kind() != StateKind.SLOT_OPEN) continue;
+            long until = Math.min(span.untilNanos(), shards.healedNanos());
+            nanos += Math.max(0, until - Math.max(span.fromNanos(), countedUntil));
             countedUntil = Math.max(countedUntil, until);
         }
-        return nanos > 0 && countedUntil == timeline.endNanos()
+        return nanos > 0 && countedUntil == shards.healedNanos()
                 ? Reading.atLeast(nanos / 1e6, "a slot was still open at the end, so raise lasts")
                 : Reading.exact(nanos / 1e6);
     }
@@ -73,19 +74,19 @@ public final class TimelineMetrics {
         Map<Integer, long[]> nanosByShard = new TreeMap<>();
         boolean isOpen = false;
         for (Tenure tenure : shards.tenures()) {
-            List<Change> changes =
-                    timeline.changes().stream().filter(change -> concerns(change, tenure)).toList();
+            List<Span<?>> spans =
+                    timeline.spans().stream().filter(span -> concerns(span, tenure)).toList();
             long from = Math.max(tenure.fromNanos(), shards.startNanos());
             long end = Math.min(tenure.untilNanos(), shards.healedNanos());
             long[] sums = nanosByShard.computeIfAbsent(tenure.shard(), _ -> new long[2]);
-            for (long until : boundaries(changes, from, end)) {
+            for (long until : boundaries(spans, from, end)) {
                 long nanos = from;
-                List<Change> active =
-                        changes.stream().filter(change -> change.isActiveAt(nanos)).toList();
+                List<Span<?>> active =
+                        spans.stream().filter(span -> span.isActiveAt(nanos)).toList();
                 boolean lacksReplica = !hasSyncedReplica(active);
                 if (lacksReplica) sums[0] += until - from;
                 if (lacksReplica
-                        || active.stream().anyMatch(change -> change.state() == State.FAULT)) {
+                        || active.stream().anyMatch(span -> span.kind() == StateKind.FAULT)) {
                     sums[1] += until - from;
                     isOpen |= until == shards.healedNanos();
                 }
@@ -106,30 +107,30 @@ public final class TimelineMetrics {
                         "a replica notices a fault of its link only after repl-timeout");
     }
 
-    private static boolean concerns(Change change, Tenure tenure) {
-        return switch (change.state()) {
-            case FULLY_SYNCED, PARTIALLY_SYNCED -> change.peer().equals(tenure.master());
+    private static boolean concerns(Span<?> span, Tenure tenure) {
+        return switch (span.kind()) {
+            case FULLY_SYNCED, PARTIALLY_SYNCED -> span.state().peer().equals(tenure.master());
             case PAUSED, STALLED, FAULT -> true;
             default -> false;
         };
     }
 
-    private static List<Long> boundaries(List<Change> changes, long fromNanos, long untilNanos) {
+    private static List<Long> boundaries(List<Span<?>> spans, long fromNanos, long untilNanos) {
         if (fromNanos >= untilNanos) return List.of();
         var times = new TreeSet<>(List.of(untilNanos));
-        for (Change change : changes) times.addAll(List.of(change.nanos(), change.untilNanos()));
+        for (Span<?> span : spans) times.addAll(List.of(span.fromNanos(), span.untilNanos()));
         return new ArrayList<>(times.subSet(fromNanos, false, untilNanos, true));
     }
 
-    private static boolean hasSyncedReplica(List<Change> active) {
+    private static boolean hasSyncedReplica(List<Span<?>> active) {
         List<String> paused =
                 active.stream()
-                        .filter(change -> change.state().aspect == State.Aspect.PAUSE)
-                        .map(Change::subject)
+                        .filter(span -> span.kind().aspect == StateKind.Aspect.PAUSE)
+                        .map(Span::subject)
                         .toList();
         return active.stream()
-                .anyMatch(change ->
-                        change.state().aspect == State.Aspect.LINK
-                                && !paused.contains(change.subject()));
+                .anyMatch(span ->
+                        span.kind().aspect == StateKind.Aspect.LINK
+                                && !paused.contains(span.subject()));
     }
 }

@@ -32,7 +32,7 @@ public final class LiveData {
         trafficRows = new TrafficRows(nodes, ScenarioClock.ZERO);
     }
 
-    /// Returns everything not yet sent. Returns everything not yet sent.
+    /// Returns everything not yet sent.
     ///
     /// @param seen the messages that nodes have received since the last call
     /// @param isSeen tests whether such a list has or had a message, which the logs need then not
@@ -53,7 +53,7 @@ public final class LiveData {
             update.put(
                     "periods",
                     PeriodRows.of(
-                            Timeline.of(eventLog.entries(), eventLog.names(), 0, nowNanos),
+                            Timeline.of(eventLog), 0,
                             nodes,
                             ScenarioClock.ZERO));
         }

@@ -1,9 +1,11 @@
 package hearsay.simulations.page;
+import hearsay.simulations.answer.StateText;
+import hearsay.simulations.timeline.StateKind;
+import hearsay.simulations.timeline.Span;
 
 import static hearsay.simulations.page.PageData.time;
 
 import hearsay.simulations.eventlog.ScenarioClock;
-import hearsay.simulations.timeline.Change;
 import hearsay.simulations.timeline.State;
 import hearsay.simulations.timeline.Timeline;
 import java.util.ArrayList;
@@ -11,36 +13,18 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
-/// Writes the states of a timeline that a node's role does not show: start, end or null, node,
-/// state, text.
+/// Writes the states of a timeline that a node's role does not show: start, end or null, node, state, text.
 final class PeriodRows {
-    private static final Set<State> DRAWN =
-            Set.of(
-                    State.LOADING,
-                    State.LINK_DOWN,
-                    State.WAITING,
-                    State.SYNCING,
-                    State.STALLED,
-                    State.TILT,
-                    State.SAVE_FAILING,
-                    State.SLOT_OPEN,
-                    State.FAULT);
+    private static final Set<StateKind> DRAWN = Set.of(StateKind.LOADING, StateKind.LINK_DOWN, StateKind.WAITING, StateKind.SYNCING, StateKind.STALLED, StateKind.TILT, StateKind.SAVE_FAILING, StateKind.SLOT_OPEN, StateKind.FAULT);
 
     private PeriodRows() {}
 
-    static List<List<?>> of(Timeline timeline, NodeNumbers nodes, ScenarioClock clock) {
+    static List<List<?>> of(Timeline timeline, long startNanos, NodeNumbers nodes, ScenarioClock clock) {
         List<List<?>> rows = new ArrayList<>();
-        for (Change change : timeline.changes())
-            if (DRAWN.contains(change.state()) && change.untilNanos() > timeline.startNanos())
-                rows.add(
-                        Arrays.asList(
-                                time(clock, change.nanos()),
-                                change.untilNanos() == Change.OPEN
-                                        ? null
-                                        : time(clock, change.untilNanos()),
-                                nodes.lookup(change.subject()),
-                                change.state().keyword(),
-                                nodes.pods().replacePorts(change.describe())));
+        for (Span<?> span : timeline.spans())
+            if (DRAWN.contains(span.kind()) && span.untilNanos() > startNanos)
+                rows.add(Arrays.asList(time(clock, span.fromNanos()), span.untilNanos() == Span.OPEN ? null : time(clock, span.untilNanos()),
+                        nodes.lookup(span.subject()), span.kind().keyword(), nodes.pods().replacePorts(StateText.of(span.state()))));
         return rows;
     }
 }

@@ -159,11 +159,7 @@ public final class RunData implements PageData {
                         .put(
                                 "periods",
                                 PeriodRows.of(
-                                        Timeline.of(
-                                                result.eventLog().entries(),
-                                                names,
-                                                startNanos,
-                                                result.nanos()),
+                                        result.service().whole(), startNanos,
                                         nodes,
                                         clock))
                         .put("nodes", nodes.takeNewNodes())

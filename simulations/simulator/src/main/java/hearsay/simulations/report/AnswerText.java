@@ -1,4 +1,5 @@
 package hearsay.simulations.report;
+import hearsay.simulations.answer.TimelineText;
 
 import hearsay.simulations.answer.Answer;
 import hearsay.simulations.answer.Course;
@@ -11,7 +12,6 @@ import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.text.ControlCharacters;
-import hearsay.simulations.timeline.TimelineText;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

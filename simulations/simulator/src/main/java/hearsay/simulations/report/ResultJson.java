@@ -1,4 +1,7 @@
 package hearsay.simulations.report;
+import hearsay.simulations.answer.StateText;
+import hearsay.simulations.timeline.Span;
+import hearsay.simulations.shard.ServiceHistory;
 
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.InvariantResult;
@@ -15,7 +18,6 @@ import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.MemoryResults;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.timeline.Change;
 import hearsay.simulations.timeline.Timeline;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +60,7 @@ public final class ResultJson {
                 .put("figures", of(result.metrics()))
                 .put("shards", result.shards().toJson(clock))
                 .put("service", result.service().toJson(clock))
-                .put("timeline", of(result.timeline(), clock))
+                .put("timeline", timelineOf(result.service(), clock))
                 .putAll(of(SeedResult.of(result).readings()));
     }
 
@@ -76,32 +78,20 @@ public final class ResultJson {
         return verdict.limits().isEmpty() ? json : json.put("limits", verdict.limitsJson());
     }
 
-    private static JsonObject of(Timeline timeline, ScenarioClock clock) {
-        return new JsonObject()
-                .put(
-                        "initial",
-                        timeline.atStart().stream().map(change -> of(change, clock)).toList())
-                .put(
-                        "changes",
-                        timeline.duringScenario().stream()
-                                .map(change -> of(change, clock))
-                                .toList());
-    }
+    private static JsonObject timelineOf(ServiceHistory service, ScenarioClock clock) {
+    long start = service.shards().startNanos();
+    var initial = service.timeline().listedSince(Long.MIN_VALUE).stream().filter(span -> span.fromNanos() < start && span.isActiveAt(start));
+    return new JsonObject().put("initial", initial.map(span -> of(span, clock)).toList())
+            .put("changes", service.changes().stream().map(span -> of(span, clock)).toList());
+}
 
-    private static JsonObject of(Change change, ScenarioClock clock) {
-        return new JsonObject()
-                .put("fromNanos", clock.nanos(change.nanos()))
-                .put(
-                        "untilNanos",
-                        change.untilNanos() == Change.OPEN
-                                ? null
-                                : clock.nanos(change.untilNanos()))
-                .put("subject", change.subject())
-                .put("state", change.state().keyword())
-                .put("peer", change.peer())
-                .put("text", change.describe())
-                .put("reply", change.reply());
-    }
+private static JsonObject of(Span<?> span, ScenarioClock clock) {
+    return new JsonObject().put("fromNanos", clock.nanos(span.fromNanos()))
+            .put("untilNanos", span.untilNanos() == Span.OPEN ? null : clock.nanos(span.untilNanos()))
+            .put("subject", StateText.subjectOf(span.subject(), span.state()))
+            .put("state", span.kind().keyword()).put("peer", span.state().peer())
+            .put("text", StateText.of(span.state())).put("reply", StateText.replyOf(span.state()));
+}
 
     private static JsonObject describe(Scenario scenario) {
         var json = new JsonObject().put("scenario", scenario.name());

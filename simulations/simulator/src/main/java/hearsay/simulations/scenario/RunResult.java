@@ -102,17 +102,14 @@ public record RunResult(
             StepReport steps,
             Optional<LoadReport> load,
             long stuckNanos) {
-        var entries = world.eventLog().entries();
-        var service =
-                ServiceHistory.of(
-                        entries, history, scenario.world(), nemesis, world.hosts(), stuckNanos);
+        var service = ServiceHistory.of(world.eventLog(), history, scenario.world(), nemesis, world.hosts(), stuckNanos);
         List<Metric> metrics = new ArrayList<>(FailoverMetrics.of(service, history));
         metrics.addAll(ClientMetrics.of(service, history, scenario.world()));
         metrics.addAll(PlatformMetrics.of(world, service));
-        Timeline timeline = service.timeline(world.eventLog().names());
+        
         metrics.addAll(
-                TimelineMetrics.of(service, timeline, scenario.world().isCluster(), metrics));
-        metrics.addAll(MissedMessages.of(history, timeline));
+                TimelineMetrics.of(service, scenario.world().isCluster(), metrics));
+        metrics.addAll(MissedMessages.of(history, service.timeline()));
         MemoryReport memory = world.memoryReport();
         metrics.addAll(MemoryMetrics.of(memory, metrics, FullCache.remainingGrowth(scenario)));
         load.map(LoadMetrics::of).ifPresent(metrics::addAll);
@@ -281,7 +278,5 @@ public record RunResult(
         return service.shards();
     }
 
-    public Timeline timeline() {
-        return service.timeline(eventLog.names());
-    }
+    
 }

@@ -1,8 +1,9 @@
 package hearsay.simulations.shard;
+import hearsay.simulations.timeline.Span;
+import java.util.Optional;
 
 import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Request;
-import hearsay.simulations.timeline.Change;
 import hearsay.simulations.timeline.State;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -132,9 +133,11 @@ public final class ClientFailures {
         return new Flow(request.operation().client(), range, request.writes());
     }
 
-    /// Returns a change for each period of overlapping streaks.
-    List<Change> changes() {
-        List<Change> changes = new ArrayList<>();
+    /// Returns a span for each period of overlapping streaks.
+///
+/// @param outage the longest one of a shard
+List<Span<?>> spans(Optional<Downtime.Period> outage) {
+List<Span<?>> changes = new ArrayList<>();
         List<Streak> period = new ArrayList<>();
         long untilNanos = 0;
         for (Streak streak :
@@ -142,18 +145,18 @@ public final class ClientFailures {
                         .sorted(Comparator.comparingLong(each -> each.fromNanos))
                         .toList()) {
             if (!period.isEmpty() && streak.fromNanos > untilNanos) {
-                changes.add(describe(period, untilNanos));
+                changes.add(toSpan(period, untilNanos, outage));
                 period.clear();
             }
             period.add(streak);
             untilNanos = Math.max(untilNanos, streak.untilNanos);
         }
-        if (!period.isEmpty()) changes.add(describe(period, untilNanos));
+        if (!period.isEmpty()) changes.add(toSpan(period, untilNanos, outage));
         return changes;
     }
 
     /// Counts the clients that failed for at least half as long as the one that failed longest.
-    private static Change describe(List<Streak> period, long untilNanos) {
+    private static Span<?> toSpan(List<Streak> period, long untilNanos, Optional<Downtime.Period> outage) {
         Map<Integer, Spans> byClient = new TreeMap<>();
         Map<String, Integer> errors = new TreeMap<>();
         for (Streak streak : period) {
@@ -172,11 +175,8 @@ public final class ClientFailures {
                         .limit(2)
                         .map(Map.Entry::getKey)
                         .toList();
-        return new Change(
-                period.getFirst().fromNanos,
-                untilNanos,
-                count == 1 ? "1 client" : count + " clients",
-                State.FAILING,
-                "got " + String.join(" or ", usual));
+        long fromNanos = period.getFirst().fromNanos;
+boolean isOutage = outage.filter(each -> Math.abs(each.fromNanos() - fromNanos) <= MAX_GAP_NANOS && (each.isOngoing() || Math.abs(each.untilNanos() - untilNanos) <= MAX_GAP_NANOS)).isPresent();
+return new Span<>(fromNanos, untilNanos, "", new State.Failing((int) count, usual, isOutage));
     }
 }

@@ -1,4 +1,8 @@
 package hearsay.simulations.shard;
+import hearsay.simulations.timeline.Span;
+import java.util.Optional;
+import hearsay.simulations.eventlog.EventLog;
+import java.util.Comparator;
 
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Request;
@@ -28,7 +32,9 @@ import java.util.stream.Collectors;
 public final class ServiceHistory {
 
     private final List<EventLogEntry> entries;
-    private final ShardHistory shards;
+    private final Timeline whole;
+private final Timeline timeline;
+private final ShardHistory shards;
     private final ReplicaHistory replicas;
 
     private final List<RangeHistory> ranges = new ArrayList<>();
@@ -38,8 +44,7 @@ public final class ServiceHistory {
     private final long dueCount;
     private final long slowestWriteNanos;
 
-    private ServiceHistory(
-            List<EventLogEntry> entries,
+    private ServiceHistory(List<EventLogEntry> entries, Timeline whole, Timeline unhealed,
             ShardHistory shards,
             ReplicaHistory replicas,
             RequestLog log,
@@ -68,24 +73,25 @@ public final class ServiceHistory {
         slowestWriteNanos = index.slowestWriteNanos();
         requests = index.due();
         clientFailures = index.clientFailures();
+this.whole = whole;
+timeline = unhealed.plus(clientFailures.spans(longestOutage()));
     }
 
     /// @param hosts the nodes of a simulated world; empty for real processes
     /// @param stuckNanos an outage that goes on after this time, and until the final healing,
     ///   cannot end by itself; [ShardHistory#OPEN] if the run does not show that of any outage
-    public static ServiceHistory of(
-            List<EventLogEntry> entries,
+    public static ServiceHistory of(EventLog log,
             History history,
             WorldPlan world,
             FaultScheduler faults,
             List<Host> hosts,
             long stuckNanos) {
-        var obstacles = new NodeObstacles(world, faults, hosts);
-        var selective = new SelectiveFaults(entries, faults);
+        var entries = log.entries();
+var whole = Timeline.of(log);
+var obstacles = new NodeObstacles(world, faults, hosts); var selective = new SelectiveFaults(entries, faults);
         var unhealed =
                 entries.stream().takeWhile(entry -> !faults.isAfterHealing(entry.nanos())).toList();
-        return new ServiceHistory(
-                unhealed,
+        return new ServiceHistory(unhealed, whole, whole.before(faults::isAfterHealing),
                 ShardTracker.of(unhealed, world, obstacles, faults),
                 ReplicaHistory.of(entries),
                 history.requests(),
@@ -110,11 +116,25 @@ public final class ServiceHistory {
         return entries;
     }
 
-    /// Returns the states of the nodes and of the clients until the final healing.
-    public Timeline timeline(NodeNames names) {
-        return Timeline.of(entries, names, shards.startNanos(), shards.healedNanos())
-                .plus(clientFailures.changes());
-    }
+    /// Returns the states of the nodes and of the clients, without the final healing and whatever that may have caused.
+public Timeline timeline() {
+    return timeline;
+}
+
+/// Returns the spans of the [#timeline] that a reader sees, from time 0 on.
+public List<Span<?>> changes() {
+    return timeline.listedSince(shards.startNanos());
+}
+
+/// Returns the states of the nodes until the very end of the run.
+public Timeline whole() {
+    return whole;
+}
+
+private Optional<Downtime.Period> longestOutage() {
+    return ranges.stream().flatMap(range -> range.downtime().atLeast(Downtime.MIN_ONGOING_NANOS).stream())
+            .max(Comparator.comparing(Downtime.Period::isOngoing).thenComparingLong(Downtime.Period::nanos));
+}
 
     public ClientFailures clientFailures() {
         return clientFailures;

@@ -211,7 +211,7 @@ final class ShardTracker {
     /// Sentinels learn a node's new IP address only from its master, when it has become a replica.
     private boolean isLostToSentinels(EventLogEntry podCreated) {
         return world.sentinelPlan().sentinels() > 0
-                && PlatformEvents.has(podCreated, PlatformEvents.HAS_NEW_ADDRESS, true)
+                && podCreated.has(PlatformEvents.HAS_NEW_ADDRESS, true)
                 && !world.platform().kubernetes().orElseThrow().announcesHostnames();
     }
 
@@ -223,7 +223,7 @@ final class ShardTracker {
         boolean isPartition = entry.is(WorldEvent.PARTITION);
         if (!isPartition && !entry.is(WorldEvent.FAULT)) return;
         List<String> targets =
-                PlatformEvents.detail(entry, WorldEvent.NODES, String.class)
+                entry.detail(WorldEvent.NODES, String.class)
                         .map(names -> List.of(names.split(" ")))
                         .orElse(List.of());
         String key = entry.text();

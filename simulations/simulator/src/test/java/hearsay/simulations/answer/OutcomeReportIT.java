@@ -15,7 +15,6 @@ import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioRun;
-import hearsay.simulations.timeline.TimelineText;
 import hearsay.tiers.ComputeOnly;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,5 @@
 package hearsay.simulations.campaign;
+import hearsay.simulations.answer.TimelineText;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -21,7 +22,6 @@ import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.testbed.OwnDefaults;
-import hearsay.simulations.timeline.TimelineText;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import java.io.IOException;
@@ -175,7 +175,7 @@ class FidelityIT {
     }
 
     private static String timelineOf(RunResult run) {
-        return String.join("\n", TimelineText.of(run.timeline()).format());
+        return String.join("\n", TimelineText.of(run).format());
     }
 
     @Test

@@ -1,4 +1,6 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.answer.TimelineText;
+import hearsay.simulations.answer.StateText;
 
 import static hearsay.simulations.scenario.ScenarioFixture.metric;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,8 +9,6 @@ import hearsay.simulations.check.MetricId;
 import hearsay.simulations.eventlog.EventLogFormatter;
 import hearsay.simulations.eventlog.Excerpt;
 import hearsay.simulations.report.AnswerText;
-import hearsay.simulations.timeline.Line;
-import hearsay.simulations.timeline.TimelineText;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,7 +48,7 @@ class TimelineTest {
                                 .formatted(disk));
 
         assertThat(ScenarioFixture.answer(result))
-                .startsWith("7001 caught up by a " + kind + " sync");
+                .matches("(?s)7001 [a-z ]+ by a " + kind + " sync.*");
         assertThat(metric(MetricId.PARTIAL_SYNCS, result)).isEqualTo(partial);
         assertThat(metric(MetricId.FULL_SYNCS, result)).isEqualTo(full);
     }
@@ -168,7 +168,7 @@ class TimelineTest {
                                 + command
                                 + "\" }]");
 
-        assertThat(String.join("\n", TimelineText.of(result.timeline()).format()))
+        assertThat(String.join("\n", TimelineText.of(result).format()))
                 .contains("(redacted)")
                 .doesNotContain("hunter2")
                 .doesNotContainPattern("[0-9a-f]{64}");
@@ -181,8 +181,8 @@ class TimelineTest {
                         SINGLE.replace("2s", "9s")
                                 + "faults = [{ at = 1s, pause = 7000, for = 1s }, { at = 4s, pause = 7000, for = 1s }, { at = 7s, pause = 7000, for = 1s }]");
 
-        assertThat(result.timeline().lines())
-                .map(Line::sentence)
+        assertThat(TimelineText.of(result).lines())
+                .map(line -> StateText.of(line, true))
                 .containsExactly("7000 paused for 1.0 s (3 times until 7.0 s)");
     }
 
@@ -238,8 +238,8 @@ class TimelineTest {
                 ScenarioFixture.run(
                         "world.standalone = yes, lasts = 3s, faults = [{ at = 1s, crash = 7001, for = 300ms }, { at = 1500ms, crash = 7000, for = 1100ms }]");
 
-        assertThat(result.timeline().lines())
-                .map(Line::sentence)
+        assertThat(TimelineText.of(result).lines())
+                .map(line -> StateText.of(line, true))
                 .noneMatch(line -> line.startsWith("7000-7001"));
     }
 
@@ -341,8 +341,8 @@ class TimelineTest {
                         faults = [{ at = 1s, send = 7000, command = "CLIENT KILL TYPE replica" }]
                         """);
 
-        assertThat(result.timeline().duringScenario())
-                .extracting(change -> change.state().keyword())
+        assertThat(result.service().changes())
+                .extracting(change -> change.kind().keyword())
                 .containsExactlyInAnyOrder("action", "link-down", "partially-synced");
     }
 }

@@ -1,4 +1,5 @@
 package hearsay.simulations.virtual;
+import hearsay.simulations.answer.TimelineText;
 
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.check.InvariantResult;
@@ -31,7 +32,6 @@ import hearsay.simulations.runner.Variant;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.specification.RuleResult;
 import hearsay.simulations.statistics.Sample;
-import hearsay.simulations.timeline.TimelineText;
 import hearsay.simulations.world.WorldPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -223,7 +223,7 @@ record ExperimentAnswer(
     @Override
     public String timeline(long seed) {
         return String.join(
-                "\n", TimelineText.of(point().variant().replay(seed).timeline()).format());
+                "\n", TimelineText.of(point().variant().replay(seed)).format());
     }
 
     @Override

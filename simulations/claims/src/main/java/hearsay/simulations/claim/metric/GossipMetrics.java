@@ -1,12 +1,12 @@
 package hearsay.simulations.claim.metric;
+import hearsay.simulations.timeline.StateKind;
+import hearsay.simulations.timeline.Span;
 
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.pattern.SessionLine;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.step.StepReport;
-import hearsay.simulations.timeline.Change;
-import hearsay.simulations.timeline.State;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,10 +28,10 @@ final class GossipMetrics {
 
     /// Measures the phases from the first crash until every node has marked a peer as failed.
     static List<Metric> failureDetection(RunResult run) {
-        List<Change> changes = run.timeline().duringScenario();
-        List<Change> crashes = inState(State.DOWN, changes);
-        List<Change> suspicions = inState(State.SUSPECTS, changes);
-        List<Change> failures = inState(State.CONVICTS, changes);
+        List<Span<?>> changes = run.service().changes();
+        List<Span<?>> crashes = inState(StateKind.DOWN, changes);
+        List<Span<?>> suspicions = inState(StateKind.SUSPECTS, changes);
+        List<Span<?>> failures = inState(StateKind.CONVICTS, changes);
         List<Metric> metrics = new ArrayList<>();
         metrics.add(CONVINCED_NODES.of(countNodes(failures)));
         if (!failures.isEmpty())
@@ -70,15 +70,15 @@ final class GossipMetrics {
         return List.of(COUNTER_RATE.of(Math.round((last.number() - first.number()) / minutes)));
     }
 
-    private static List<Change> inState(State state, List<Change> changes) {
-        return changes.stream().filter(change -> change.state() == state).toList();
+    private static List<Span<?>> inState(StateKind state, List<Span<?>> changes) {
+        return changes.stream().filter(change -> change.kind() == state).toList();
     }
 
-    private static long countNodes(List<Change> changes) {
-        return changes.stream().map(Change::subject).distinct().count();
+    private static long countNodes(List<Span<?>> changes) {
+        return changes.stream().map(Span::subject).distinct().count();
     }
 
-    private static double millisBetween(Change earlier, Change later) {
-        return (later.nanos() - earlier.nanos()) / NANOS_PER_MILLI;
+    private static double millisBetween(Span<?> earlier, Span<?> later) {
+        return (later.fromNanos() - earlier.fromNanos()) / NANOS_PER_MILLI;
     }
 }

@@ -1,12 +1,12 @@
 package hearsay.simulations.experiment.compare;
+import hearsay.simulations.timeline.StateKind;
+import hearsay.simulations.timeline.Span;
 
 import hearsay.simulations.answer.Harm;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.timeline.Change;
-import hearsay.simulations.timeline.State;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -20,12 +20,12 @@ record ComparedRun(SeedResult result, List<String> states) {
     static final String LOST_WRITES = "writes are lost";
 
     /// The symptoms that a real server's log shows as reliably as the model's events.
-    private static final Set<State> REACHED =
+    private static final Set<StateKind> REACHED =
             EnumSet.of(
-                    State.SYNCING, State.REFUSING, State.SAVE_FAILING, State.CONVICTS, State.TILT);
+                    StateKind.SYNCING, StateKind.REFUSING, StateKind.SAVE_FAILING, StateKind.CONVICTS, StateKind.TILT);
 
-    private static final Set<State> LASTING =
-            EnumSet.of(State.DOWN, State.LINK_DOWN, State.REFUSING);
+    private static final Set<StateKind> LASTING =
+            EnumSet.of(StateKind.DOWN, StateKind.LINK_DOWN, StateKind.REFUSING);
 
     /// A state that is younger at the end may be about to pass.
     private static final long LASTING_NANOS = 1_500_000_000;
@@ -34,14 +34,14 @@ record ComparedRun(SeedResult result, List<String> states) {
     static List<String> statesOf(RunResult run) {
         long end = run.shards().healedNanos() - 1;
         List<String> states = new ArrayList<>();
-        for (Change change : run.timeline().duringScenario()) {
+        for (Span<?> change : run.service().changes()) {
             // A server that exits at once may log its failed write or not.
-            if (REACHED.contains(change.state()) && change.untilNanos() > change.nanos())
-                states.add(change.state().keyword());
-            if (LASTING.contains(change.state())
+            if (REACHED.contains(change.kind()) && change.untilNanos() > change.fromNanos())
+                states.add(change.kind().keyword());
+            if (LASTING.contains(change.kind())
                     && change.isActiveAt(end)
-                    && change.nanos() < end - LASTING_NANOS)
-                states.add(change.state().keyword() + " at the end");
+                    && change.fromNanos() < end - LASTING_NANOS)
+                states.add(change.kind().keyword() + " at the end");
         }
         return states.stream().distinct().toList();
     }

@@ -1,4 +1,4 @@
-package hearsay.simulations.timeline;
+package hearsay.simulations.answer;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -11,8 +11,7 @@ final class NodeList {
 
     private NodeList() {}
 
-    static String of(SortedSet<String> nodes) {
-        List<String> names = List.copyOf(nodes);
+    static String of(List<String> names) {
         List<String> parts = new ArrayList<>();
         for (int first = 0, last; first < names.size(); first = last + 1) {
             if (parts.size() == MAX_PARTS)

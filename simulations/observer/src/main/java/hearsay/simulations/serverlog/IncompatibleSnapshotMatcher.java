@@ -1,4 +1,4 @@
-package hearsay.simulations.check;
+package hearsay.simulations.serverlog;
 
 import java.util.Optional;
 import java.util.regex.Pattern;
