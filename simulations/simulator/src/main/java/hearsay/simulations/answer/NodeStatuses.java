@@ -1,4 +1,6 @@
 package hearsay.simulations.answer;
+import hearsay.simulations.timeline.Transfers;
+import hearsay.simulations.timeline.Transfer;
 
 import hearsay.client.connection.Endpoint;
 import hearsay.simulations.eventlog.EventLogEntry;
@@ -6,8 +8,6 @@ import hearsay.simulations.eventlog.LogLine;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.eventlog.WorldEvent;
-import hearsay.simulations.replica.DataTransfer;
-import hearsay.simulations.replica.ReplicaTimeline;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.serverlog.ServerEvent;
 import hearsay.simulations.world.WorldPlan;
@@ -45,39 +45,19 @@ final class NodeStatuses {
         /// When the process started; 0 if it has been running since the setup.
         long startNanos;
 
-        private final ReplicaTimeline timeline;
+        private final Transfers timeline;
 
-        private Status(ReplicaTimeline timeline, int shard) {
-            this.timeline = timeline;
-            this.shard = shard;
-            name = timeline.name();
-        }
+private Status(Transfers timeline, int shard) { this.timeline = timeline; this.shard = shard; name = timeline.node(); }
 
-        boolean isLoadingAt(long nanos) {
-            return timeline.loads().stream().anyMatch(load -> covers(load, nanos));
-        }
+boolean isLoadingAt(long nanos) { return timeline.loads().stream().anyMatch(load -> covers(load, nanos)); }
 
-        boolean isSyncingAt(long nanos) {
-            return timeline.fullSyncs().stream().anyMatch(sync -> covers(sync, nanos));
-        }
+boolean isSyncingAt(long nanos) { return timeline.fullSyncs().stream().anyMatch(sync -> covers(sync, nanos)); }
 
-        /// Returns whether the process has the data of the setup, or has got its master's since.
-        boolean hasSyncedAt(long nanos) {
-            long sinceNanos = lastFullSyncNanos(nanos).orElse(startNanos);
-            return sinceNanos == 0 || timeline.hasSyncedBetween(sinceNanos, nanos);
-        }
+boolean hasSyncedAt(long nanos) { return timeline.hasSyncedAt(nanos); }
 
-        /// Returns the start of this process's last full sync up to some time.
-        OptionalLong lastFullSyncNanos(long nanos) {
-            return timeline.fullSyncs().stream()
-                    .mapToLong(DataTransfer::startNanos)
-                    .filter(start -> startNanos <= start && start <= nanos)
-                    .max();
-        }
+OptionalLong lastFullSyncNanos(long nanos) { return timeline.lastFullSyncNanos(nanos); }
 
-        private static boolean covers(DataTransfer transfer, long nanos) {
-            return transfer.startNanos() <= nanos && nanos <= transfer.endNanos();
-        }
+private static boolean covers(Transfer transfer, long nanos) { return transfer.startNanos() <= nanos && nanos <= transfer.endNanos(); }
     }
 
     private final Map<String, Status> nodes = new LinkedHashMap<>();
@@ -92,7 +72,7 @@ final class NodeStatuses {
             nodes.put(
                     name,
                     new Status(
-                            result.service().replicas().timelineOf(name),
+                            new Transfers(result.service().whole(), name),
                             world.shardIndexOf(port)));
         }
     }

@@ -1,11 +1,10 @@
 package hearsay.simulations.answer;
+import hearsay.simulations.timeline.Transfers;
+import hearsay.simulations.timeline.State;
 
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.fault.Fault;
-import hearsay.simulations.replica.DataTransfer.Setback;
-import hearsay.simulations.replica.ReplicaHistory;
-import hearsay.simulations.replica.ReplicaTimeline;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.text.ByteSizes;
 import hearsay.simulations.text.Durations;
@@ -26,14 +25,14 @@ final class SyncLoopDetector implements MechanismDetector {
 
     private final RunResult run;
     private final WorldPlan world;
-    private final ReplicaHistory replicas;
+    private final List<Transfers> replicas;
 
     /// The time of the clients' last request. A later sync succeeds only because the load is gone.
     private final long loadEndNanos;
 
     SyncLoopDetector(RunResult run) {
         this.run = run;
-        replicas = run.service().replicas();
+        replicas = Transfers.of(run.service().whole());
         world = run.scenario().world();
         History history = run.history();
         loadEndNanos =
@@ -46,7 +45,7 @@ final class SyncLoopDetector implements MechanismDetector {
 
     @Override
     public List<Mechanism> mechanisms() {
-        return replicas.nodes().stream()
+        return replicas.stream()
                 .filter(this::isInLoop)
                 .max(Comparator.comparingInt(replica -> dropsOf(replica).size()))
                 .map(this::describe)
@@ -57,40 +56,40 @@ final class SyncLoopDetector implements MechanismDetector {
     /// Describes a drop that caused a full sync, if no replica loops.
     Optional<String> describeSingleDrop() {
         if (!mechanisms().isEmpty()) return Optional.empty();
-        return replicas.nodes().stream()
+        return replicas.stream()
                 .filter(replica -> !dropsOf(replica).isEmpty())
                 .findFirst()
                 .map(replica ->
                         "Replica %s needed a full sync: its master dropped it, because %s."
-                                .formatted(replica.name(), describe(dropsOf(replica).getLast())));
+                                .formatted(replica.node(), describe(dropsOf(replica).getLast())));
     }
 
-    private static String describe(Setback drop) {
-        return drop == Setback.BUFFER_OVERFLOW ? "its output buffer overflowed" : "it timed out";
+    private static String describe(State.Drop drop) {
+        return drop == State.Drop.BUFFER_OVERFLOW ? "its output buffer overflowed" : "it timed out";
     }
 
-    private static List<Setback> dropsOf(ReplicaTimeline replica) {
+    private static List<State.Drop> dropsOf(Transfers replica) {
         return replica.fullSyncs().stream().flatMap(sync -> sync.cause().stream()).toList();
     }
 
     /// Large syncs are slow, so a run may end during the attempt that would reach the threshold.
-    private boolean isInLoop(ReplicaTimeline replica) {
+    private boolean isInLoop(Transfers replica) {
         return dropsOf(replica).size() + (hasRecovered(replica) ? 0 : 1) >= THRESHOLD;
     }
 
-    private boolean hasRecovered(ReplicaTimeline replica) {
+    private boolean hasRecovered(Transfers replica) {
         return replica.recoveredNanos() < loadEndNanos;
     }
 
-    private Mechanism describe(ReplicaTimeline replica) {
-        List<Setback> drops = dropsOf(replica);
-        boolean isOverflow = drops.getLast() == Setback.BUFFER_OVERFLOW;
+    private Mechanism describe(Transfers replica) {
+        List<State.Drop> drops = dropsOf(replica);
+        boolean isOverflow = drops.getLast() == State.Drop.BUFFER_OVERFLOW;
 
         return new Mechanism(
                 Mechanism.Kind.SYNC_LOOP,
                 "Replica %s %s: its master dropped it %s times, %sbecause %s.%s"
                         .formatted(
-                                replica.name(),
+                                replica.node(),
                                 hasRecovered(replica)
                                         ? "was in a full-sync loop until a sync succeeded"
                                         : "is in a full-sync loop",
@@ -101,12 +100,12 @@ final class SyncLoopDetector implements MechanismDetector {
                 isOverflow ? describeBufferNeed() : "a higher repl-timeout");
     }
 
-    private String describeOthers(ReplicaTimeline worst) {
+    private String describeOthers(Transfers worst) {
         List<String> others =
-                replicas.nodes().stream()
+                replicas.stream()
                         .filter(this::isInLoop)
-                        .map(ReplicaTimeline::name)
-                        .filter(name -> !name.equals(worst.name()))
+                        .map(Transfers::node)
+                        .filter(name -> !name.equals(worst.node()))
                         .toList();
         return others.isEmpty() ? "" : " %s looped too.".formatted(Words.list(others));
     }

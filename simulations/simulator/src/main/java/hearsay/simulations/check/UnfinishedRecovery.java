@@ -1,10 +1,11 @@
 package hearsay.simulations.check;
+import hearsay.simulations.timeline.Transfers;
+import hearsay.simulations.timeline.Timeline;
+import hearsay.simulations.eventlog.NodeNames;
 
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.WorldEvent;
-import hearsay.simulations.replica.ReplicaHistory;
-import hearsay.simulations.replica.ReplicaTimeline;
 import hearsay.simulations.status.InspectedNode;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +53,7 @@ record UnfinishedRecovery(InvariantContext context, List<EventLogEntry> entries,
     private Optional<String> findTransfer(String subject) {
         long deadlineNanos =
                 Math.min(context.nanos(), healedNanos + context.convergenceTimeoutNanos());
-        var nodes = ReplicaHistory.of(entries).nodes();
+        var nodes = Transfers.of(Timeline.of(entries, new NodeNames()));
         if (hasHungSync() || nodes.stream().anyMatch(node -> node.keepsFailing(healedNanos)))
             return Optional.empty();
         return nodes.stream()
@@ -62,7 +63,7 @@ record UnfinishedRecovery(InvariantContext context, List<EventLogEntry> entries,
                         "the %s of %s was unfinished, so raise settles"
                                 .formatted(
                                         node.hasRestartedLast() ? "load" : "full sync",
-                                        node.name()));
+                                        node.node()));
     }
 
     /// A master that stalls for its fork is silent too, but makes progress.
@@ -74,8 +75,7 @@ record UnfinishedRecovery(InvariantContext context, List<EventLogEntry> entries,
 
     /// A sync delays its replica and the group as a whole. A node that loads its files may be a
     /// master, on which any other node can depend.
-    private boolean canDelay(ReplicaTimeline node, String subject) {
-        return node.name().equals(subject)
+    private boolean canDelay(Transfers node, String subject) { return node.node().equals(subject)
                 || node.hasRestartedLast()
                 || context.nodes().stream().noneMatch(other -> other.name().equals(subject));
     }

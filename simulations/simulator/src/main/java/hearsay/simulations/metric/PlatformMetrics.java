@@ -47,7 +47,7 @@ public final class PlatformMetrics {
         var entries = world.eventLog().entries();
         entries.forEach(metrics::onEntry);
         var end = RunEnd.of(entries, service.shards().healedNanos(), world.nanos());
-        var syncs = new SyncMetrics(world, service.replicas(), end);
+        var syncs = new SyncMetrics(world, service.whole(), end);
         List<Metric> all = new ArrayList<>(syncs.counts());
         metrics.values.forEach((id, value) -> all.add(id.of(value)));
         all.addAll(syncs.durations());

@@ -1,11 +1,11 @@
 package hearsay.simulations.metric;
+import hearsay.simulations.timeline.Transfers;
+import hearsay.simulations.timeline.Transfer;
+import hearsay.simulations.timeline.Timeline;
 
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
-import hearsay.simulations.replica.DataTransfer;
-import hearsay.simulations.replica.ReplicaHistory;
-import hearsay.simulations.replica.ReplicaTimeline;
 import hearsay.simulations.world.ReplicationLag;
 import hearsay.simulations.world.World;
 import java.util.ArrayList;
@@ -19,12 +19,12 @@ final class SyncMetrics {
 
     private final World world;
     private final RunEnd end;
-    private final List<ReplicaTimeline> nodes;
+    private final List<Transfers> nodes;
 
-    SyncMetrics(World world, ReplicaHistory replicas, RunEnd end) {
+    SyncMetrics(World world, Timeline timeline, RunEnd end) {
         this.world = world;
         this.end = end;
-        nodes = replicas.nodes();
+        nodes = Transfers.of(timeline);
     }
 
     List<Metric> counts() {
@@ -32,7 +32,7 @@ final class SyncMetrics {
         return List.of(
                 MetricId.UNFINISHED_FULL_SYNCS.of(
                         syncs.stream()
-                                .filter(sync -> !sync.isFinished() || sync.hasLostLink())
+                                .filter(sync -> !sync.isFinished() || sync.end() == Transfer.End.LOADED_AND_UNLINKED)
                                 .count()));
     }
 
@@ -42,7 +42,7 @@ final class SyncMetrics {
         for (var node : nodes) {
             add(node, syncsOf(node), syncs);
             add(node, node.loads(), loads);
-            if (endsInLoop(node) || node.state() == ReplicaTimeline.State.SYNCING)
+            if (endsInLoop(node) || node.endsSyncing())
                 syncs.addOutstanding();
         }
         List<Metric> metrics = new ArrayList<>();
@@ -54,13 +54,13 @@ final class SyncMetrics {
     }
 
     /// Omits the first sync, which belongs to the setup.
-    private List<DataTransfer> syncsOf(ReplicaTimeline node) {
+    private List<Transfer> syncsOf(Transfers node) {
         return node.fullSyncs().stream()
                 .filter(sync -> sync.startNanos() > world.beginNanos())
                 .toList();
     }
 
-    private void add(ReplicaTimeline node, List<DataTransfer> transfers, LongestDuration longest) {
+    private void add(Transfers node, List<Transfer> transfers, LongestDuration longest) {
         for (var transfer : transfers) {
             long untilNanos = Math.min(transfer.endNanos(), end.nanos());
             if (transfer.isFinished()) longest.addFinished(transfer.startNanos(), untilNanos);
@@ -72,9 +72,9 @@ final class SyncMetrics {
 
     /// Returns whether a replica was dropped during a sync, and had not recovered when the scenario
     /// ended. A later sync may succeed only because the clients have stopped.
-    private boolean endsInLoop(ReplicaTimeline node) {
+    private boolean endsInLoop(Transfers node) {
         return node.recoveredNanos() > end.healedNanos()
-                && syncsOf(node).stream().anyMatch(DataTransfer::hasSetback);
+                && syncsOf(node).stream().anyMatch(Transfer::hasSetback);
     }
 
     private Reading lagOf(List<ReplicationLag.Peak> peaks) {

@@ -5,7 +5,6 @@ import hearsay.simulations.timeline.Span;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
-import hearsay.simulations.replica.ReplicaTimeline;
 import hearsay.simulations.shard.ServiceHistory;
 import hearsay.simulations.shard.ShardHistory;
 import hearsay.simulations.shard.ShardHistory.Tenure;
@@ -35,26 +34,19 @@ public final class TimelineMetrics {
                             withoutReplica.seen(),
                             "a replica fell behind although its link was up");
         long start = service.shards().startNanos();
-        List<ReplicaTimeline> nodes = service.replicas().nodes();
-        List<Metric> metrics =
-                new ArrayList<>(
-                        List.of(
-                                MetricId.FULL_SYNCS.of(
-                                        nodes.stream()
-                                                .flatMap(node -> node.fullSyncs().stream())
-                                                .filter(sync -> sync.startNanos() > start)
-                                                .count()),
-                                MetricId.PARTIAL_SYNCS.of(
-                                        nodes.stream()
-                                                .mapToLong(
-                                                        node -> node.countPartialSyncsAfter(start))
-                                                .sum()),
+        List<Metric> metrics = new ArrayList<>(List.of(
+MetricId.FULL_SYNCS.of(countAfter(start, service.whole().all(State.Syncing.class))),
+MetricId.PARTIAL_SYNCS.of(countAfter(start, service.whole().all(State.PartiallySynced.class))),
                                 MetricId.TIME_WITHOUT_REPLICA.of(withoutReplica)));
         if (isCluster) metrics.add(MetricId.TIME_WITH_OPEN_SLOT.of(timeWithOpenSlot(service.shards(), service.timeline())));
         return metrics;
     }
 
-    private static Reading timeWithOpenSlot(ShardHistory shards, Timeline timeline) {
+    private static long countAfter(long nanos, List<? extends Span<?>> spans) {
+return spans.stream().filter(span -> span.fromNanos() > nanos).count();
+}
+
+private static Reading timeWithOpenSlot(ShardHistory shards, Timeline timeline) {
         long nanos = 0;
         long countedUntil = shards.startNanos();
         for (Span<?> span : timeline.spans()) {

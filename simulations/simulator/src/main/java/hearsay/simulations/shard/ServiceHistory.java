@@ -12,7 +12,6 @@ import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.NodeNames;
 import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.nemesis.FaultScheduler;
-import hearsay.simulations.replica.ReplicaHistory;
 import hearsay.simulations.timeline.Timeline;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.World;
@@ -35,7 +34,7 @@ public final class ServiceHistory {
     private final Timeline whole;
 private final Timeline timeline;
 private final ShardHistory shards;
-    private final ReplicaHistory replicas;
+    
 
     private final List<RangeHistory> ranges = new ArrayList<>();
 
@@ -46,14 +45,13 @@ private final ShardHistory shards;
 
     private ServiceHistory(List<EventLogEntry> entries, Timeline whole, Timeline unhealed,
             ShardHistory shards,
-            ReplicaHistory replicas,
             RequestLog log,
             SelectiveFaults selective,
             BlindSpots blindSpots,
             long stuckNanos) {
         this.entries = entries;
         this.shards = shards;
-        this.replicas = replicas;
+        
 
         var index = new RequestIndex(log, shards);
         for (int i = 0; i < shards.ranges().size(); i++) {
@@ -93,7 +91,7 @@ var obstacles = new NodeObstacles(world, faults, hosts); var selective = new Sel
                 entries.stream().takeWhile(entry -> !faults.isAfterHealing(entry.nanos())).toList();
         return new ServiceHistory(unhealed, whole, whole.before(faults::isAfterHealing),
                 ShardTracker.of(unhealed, world, obstacles, faults),
-                ReplicaHistory.of(entries),
+                
                 history.requests(),
                 selective,
                 new BlindSpots(world, faults, selective, !hosts.isEmpty()),
@@ -144,9 +142,7 @@ private Optional<Downtime.Period> longestOutage() {
         return shards;
     }
 
-    public ReplicaHistory replicas() {
-        return replicas;
-    }
+    
 
     /// Returns the ranges of slots in order; none if the run had no requests.
     public List<RangeHistory> ranges() {

@@ -1,16 +1,16 @@
-package hearsay.simulations.replica;
+package hearsay.simulations.timeline;
+import hearsay.simulations.eventlog.NodeNames;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.port.Log;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.LogLine;
-import hearsay.simulations.replica.ReplicaTimeline.State;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ReplicaHistoryTest {
+class TransfersTest {
 
     private static final String STARTED = "Full resync from master: 8de1:14";
     private static final String LOADED = "MASTER <-> REPLICA sync: Finished with success";
@@ -33,15 +33,15 @@ class ReplicaHistoryTest {
         log("7001", LOADED);
     }
 
-    private ReplicaTimeline replica() {
-        return ReplicaHistory.of(entries).nodes().getLast();
-    }
+    private Transfers replica() {
+return new Transfers(Timeline.of(entries, new NodeNames()), "7001");
+}
 
     @Test
     void a_replica_that_was_dropped_has_not_finished_although_it_logs_a_success() {
         overflowDuringLoad();
 
-        assertThat(replica().state()).isEqualTo(State.DISCONNECTED);
+        assertThat(replica().endsInSync()).isFalse();
         assertThat(replica().fullSyncs().getFirst().isFinished()).isFalse();
     }
 
@@ -50,15 +50,16 @@ class ReplicaHistoryTest {
         overflowDuringLoad();
         log("7001", "Successful partial resynchronization with master.");
 
-        assertThat(replica().state()).isEqualTo(State.IN_SYNC);
+        assertThat(replica().endsInSync()).isTrue();
         assertThat(replica().fullSyncs().getFirst().isFinished()).isTrue();
     }
 
     @Test
     void a_replica_that_waits_for_its_snapshot_is_catching_up() {
-        log("7000", "Replica 10.0.0.2:7001 asks for synchronization");
+        log("7001", "Connecting to MASTER 10.0.0.1:7000", "Trying a partial resynchronization (request a:1).");
+log("7000", "Replica 10.0.0.2:7001 asks for synchronization");
 
-        assertThat(replica().state()).isEqualTo(State.SYNCING);
+        assertThat(replica().endsSyncing()).isTrue();
         assertThat(replica().isCatchingUp(99)).isTrue();
     }
 
