@@ -127,6 +127,7 @@ String quote();
     record ProbeKill(String probe, boolean wasBusy, String quote) implements Quoted {}
     record GracePeriodOver(long nanos) implements State {}
     record ContainerRestarted() implements State {}
+record BackOff(String quote) implements Quoted {}
     record EvictionRefused(String quote) implements Quoted {}
     record Rollout(Cause cause) implements State {}
     record RolloutComplete(Cause cause) implements State {}

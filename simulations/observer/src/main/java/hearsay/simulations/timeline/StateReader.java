@@ -146,7 +146,8 @@ final class StateReader {
             case PlatformEvents.EVICTION_REFUSED -> enter(new State.EvictionRefused(entry.text()));
             case PlatformEvents.ROLLOUT -> onRollout(entry, cause.orElseThrow());
             case PlatformEvents.STALE_NAME -> enter(new State.StaleName(textIn(entry, PlatformEvents.NAME), cause.orElseThrow()));
-            case PlatformEvents.BACK_OFF, WorldEvent.SERVICE -> enter(new State.Noted(entry.text()));
+            case PlatformEvents.BACK_OFF -> enter(new State.BackOff(entry.text()));
+case WorldEvent.SERVICE -> enter(new State.Noted(entry.text()));
             default -> {}
         }
     }

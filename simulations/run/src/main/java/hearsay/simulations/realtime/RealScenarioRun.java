@@ -1,4 +1,5 @@
 package hearsay.simulations.realtime;
+import hearsay.simulations.timeline.Timeline;
 
 import hearsay.gossip.model.NodeId;
 import hearsay.simulations.check.CheckResults;
@@ -196,11 +197,11 @@ public final class RealScenarioRun {
                             : runFaults(testbed, logs, probe, earlyEnd, poller, clients);
             long stuckNanos = ShardHistory.OPEN;
             if (ending != Ending.INTERRUPTED) {
-                Supplier<List<EventLogEntry>> entries = () -> logs.mergeWith(faults).entries();
-                finishWindow(testbed, scheduler, clients, logs, entries);
+                Supplier<Timeline> timeline = () -> Timeline.of(logs.mergeWith(faults));
+                finishWindow(testbed, scheduler, clients, logs, timeline);
                 if (ending == Ending.DUE && !scenario.workloads().isEmpty())
-                    stuckNanos = followOutages(testbed, scheduler, clients, logs, entries);
-                drain(ending == Ending.HEALTHY, testbed, scheduler, clients, logs, entries);
+                    stuckNanos = followOutages(testbed, scheduler, clients, logs, timeline);
+                drain(ending == Ending.HEALTHY, testbed, scheduler, clients, logs, timeline);
             }
             scheduler.heal();
             long healedNanos = elapsedNanos();
@@ -218,7 +219,7 @@ public final class RealScenarioRun {
                     invariants.check(polls, eventLog.entries(), healedNanos, history);
             if (scenario.readsReplicas()) findings = compareReplicas(testbed).addTo(findings);
             var service =
-                    ServiceHistory.of(eventLog,
+                    ServiceHistory.of(Timeline.of(eventLog),
                             history,
                             scenario.world(),
                             scheduler,
@@ -341,9 +342,9 @@ public final class RealScenarioRun {
             FaultScheduler scheduler,
             RealClients clients,
             ProcessLogs logs,
-            Supplier<List<EventLogEntry>> entries)
+            Supplier<Timeline> timeline)
             throws InterruptedException {
-        var extension = new WindowExtension(scenario, scheduler, entries);
+        var extension = new WindowExtension(scenario, scheduler, timeline);
         if (extension.goesOn(elapsedNanos())) {
             scheduler.cancelTriggers();
             clients.apply(WorkloadRunner::extendWindow);
@@ -359,9 +360,9 @@ public final class RealScenarioRun {
             FaultScheduler scheduler,
             RealClients clients,
             ProcessLogs logs,
-            Supplier<List<EventLogEntry>> entries)
+            Supplier<Timeline> timeline)
             throws InterruptedException {
-        var overtime = new Overtime(scenario, scheduler, history.requests(), entries, List.of());
+        var overtime = new Overtime(scenario, scheduler, history.requests(), timeline, List.of());
         while (true) {
             clients.apply(workloads -> overtime.watchClients(workloads, elapsedNanos()));
             if (!overtime.goesOn(elapsedNanos())) return overtime.stuckNanos();
@@ -375,7 +376,7 @@ public final class RealScenarioRun {
             FaultScheduler scheduler,
             RealClients clients,
             ProcessLogs logs,
-            Supplier<List<EventLogEntry>> entries)
+            Supplier<Timeline> timeline)
             throws InterruptedException {
         clients.apply(WorkloadRunner::finish);
         var drain =
@@ -384,7 +385,7 @@ public final class RealScenarioRun {
                         scheduler,
                         () ->
                                 ServiceHistory.shardsOf(
-                                        entries.get(), scenario.world(), scheduler, List.of()));
+                                        timeline.get(), scenario.world(), scheduler, List.of()));
         while (clients.isBusy() && drain.allowsRequests(elapsedNanos())) step(testbed, logs);
         clients.stop();
         while (!isHealthy && drain.keepsFaults(elapsedNanos())) step(testbed, logs);

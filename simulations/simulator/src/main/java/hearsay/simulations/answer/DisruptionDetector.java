@@ -1,4 +1,6 @@
 package hearsay.simulations.answer;
+import hearsay.simulations.timeline.State;
+import hearsay.simulations.timeline.Span;
 
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.PlatformEvents;
@@ -6,7 +8,6 @@ import hearsay.simulations.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.kubernetes.DisruptionBudget;
 import hearsay.simulations.kubernetes.KubernetesPlan;
 import hearsay.simulations.kubernetes.Probe;
-import hearsay.simulations.metric.Rollout;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.text.Durations;
 import hearsay.simulations.world.WorldPlan;
@@ -120,19 +121,18 @@ final class DisruptionDetector implements MechanismDetector {
 
     @Override
     public List<Mechanism> mechanisms() {
-        for (var rollout : Rollout.of(result.eventLog().entries()))
-            if (rollout.endNanos().isEmpty()) addUnfinished(rollout);
+        for (var rollout : result.service().whole().all(State.Rollout.class)) if (rollout.untilNanos() == Span.OPEN) addUnfinished(rollout);
         return List.copyOf(found.values());
     }
 
-    private void addUnfinished(Rollout rollout) {
+    private void addUnfinished(Span<State.Rollout> rollout) {
         var unready = nodes.all().stream().filter(node -> !node.isReady).toList();
         String sentence =
                 "The %s has not finished after %s"
                         .formatted(
-                                rollout.kind(),
-                                Durations.formatNanos(result.nanos() - rollout.startNanos()));
-        boolean isRefused = rollout.kind() == Cause.DRAIN && !refused.isEmpty();
+                                rollout.state().cause(),
+                                Durations.formatNanos(result.nanos() - rollout.fromNanos()));
+        boolean isRefused = rollout.state().cause() == Cause.DRAIN && !refused.isEmpty();
         if (isRefused) sentence += ": the disruption budget protects " + Words.list(refused);
         if (!unready.isEmpty())
             sentence +=

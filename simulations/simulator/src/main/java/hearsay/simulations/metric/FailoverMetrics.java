@@ -1,4 +1,6 @@
 package hearsay.simulations.metric;
+import hearsay.simulations.timeline.Timeline;
+import hearsay.simulations.timeline.State;
 
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Metric;
@@ -25,7 +27,7 @@ public final class FailoverMetrics {
     private FailoverMetrics() {}
 
     public static List<Metric> of(ServiceHistory service, History history) {
-        List<EventLogEntry> entries = service.entries();
+        Timeline timeline = service.timeline();
         ShardHistory shards = service.shards();
         List<Double> durations = durationsMillis(shards);
         double longest = durations.isEmpty() ? Double.NaN : Collections.max(durations);
@@ -40,9 +42,8 @@ public final class FailoverMetrics {
                         shards.failovers().stream().filter(Failover::isNeedless).count()));
         metrics.add(
                 MetricId.ELECTIONS.of(
-                        count(EventNames.ASKS_FOR_VOTES, entries)
-                                + count(SentinelMilestoneEvent.ELECTED, entries)));
-        metrics.add(MetricId.REFUSED_VOTES.of(count(EventNames.REFUSES_VOTE, entries)));
+                        timeline.all(State.Candidate.class).size() + timeline.all(State.Leads.class).size()));
+        metrics.add(MetricId.REFUSED_VOTES.of(timeline.all(State.VoteRefused.class).size()));
         return metrics;
     }
 
@@ -105,7 +106,5 @@ public final class FailoverMetrics {
                 : (earliest - failedNanos) / NANOS_PER_MILLI;
     }
 
-    private static long count(String type, List<EventLogEntry> entries) {
-        return entries.stream().filter(entry -> entry.is(type)).count();
-    }
+    
 }

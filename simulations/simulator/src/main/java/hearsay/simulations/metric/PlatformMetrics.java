@@ -1,4 +1,7 @@
 package hearsay.simulations.metric;
+import hearsay.simulations.timeline.Timeline;
+import hearsay.simulations.timeline.State;
+import hearsay.simulations.timeline.Span;
 
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
@@ -25,83 +28,46 @@ public final class PlatformMetrics {
 
     private static final double NANOS_PER_MILLI = 1e6;
 
-    private final Map<MetricId, Double> values = new LinkedHashMap<>();
-    private final Set<String> unready = new HashSet<>(); // never iterated
-
     private PlatformMetrics() {}
 
     public static List<Metric> of(World world, ServiceHistory service) {
         var platform = world.plan().platform();
         if (!platform.hasDataOrKubernetes()) return List.of();
-        var metrics = new PlatformMetrics();
-        if (platform.data().filter(data -> data.size() > 0).isPresent())
-            metrics.values.put(MetricId.EMPTIED_SHARDS, (double) countEmptiedShards(world));
-        if (platform.kubernetes().isPresent())
-            for (var id :
-                    List.of(
-                            MetricId.PROBE_KILLS,
-                            MetricId.GRACE_PERIOD_KILLS,
-                            MetricId.CONTAINER_RESTARTS,
-                            MetricId.REFUSED_EVICTIONS,
-                            MetricId.MOST_PODS_UNAVAILABLE)) metrics.values.put(id, 0.0);
-        var entries = world.eventLog().entries();
-        entries.forEach(metrics::onEntry);
-        var end = RunEnd.of(entries, service.shards().healedNanos(), world.nanos());
-        var syncs = new SyncMetrics(world, service.whole(), end);
-        List<Metric> all = new ArrayList<>(syncs.counts());
-        metrics.values.forEach((id, value) -> all.add(id.of(value)));
-        all.addAll(syncs.durations());
-        var rollouts = Rollout.of(entries);
-        longestOf(Cause.ROLLING_UPDATE, rollouts, end)
-                .map(MetricId.ROLLING_UPDATE::of)
-                .ifPresent(all::add);
-        longestOf(Cause.DRAIN, rollouts, end).map(MetricId.DRAIN::of).ifPresent(all::add);
-        return all;
-    }
+        Timeline timeline = service.whole();
+var end = RunEnd.of(timeline, service.shards().healedNanos(), world.nanos());
+var syncs = new SyncMetrics(world, timeline, end);
+List<Metric> all = new ArrayList<>(syncs.counts());
+if (platform.data().filter(data -> data.size() > 0).isPresent()) all.add(MetricId.EMPTIED_SHARDS.of(countEmptiedShards(world)));
+if (platform.kubernetes().isPresent()) all.addAll(ofPods(timeline));
+timeline.all(State.Stalled.class).stream().filter(stall -> stall.state().cause() == Cause.FORK).mapToLong(stall -> stall.state().plannedNanos()).max()
+        .ifPresent(nanos -> all.add(MetricId.LONGEST_FORK.of(nanos / NANOS_PER_MILLI)));
+all.addAll(syncs.durations());
+longestOf(Cause.ROLLING_UPDATE, timeline, end).map(MetricId.ROLLING_UPDATE::of).ifPresent(all::add);
+longestOf(Cause.DRAIN, timeline, end).map(MetricId.DRAIN::of).ifPresent(all::add);
+return all;
+}
 
-    private void onEntry(EventLogEntry entry) {
-        String node = entry.source();
-        switch (entry.type()) {
-            case WorldEvent.PAUSE -> {
-                if (entry.has(PlatformEvents.CAUSE, Cause.FORK))
-                    recordDuration(
-                            MetricId.LONGEST_FORK,
-                            entry.detail(PlatformEvents.NANOS, Long.class)
-                                    .orElseThrow());
-            }
-            case PlatformEvents.PROBE_KILL -> count(MetricId.PROBE_KILLS);
-            case PlatformEvents.GRACE_PERIOD_OVER -> count(MetricId.GRACE_PERIOD_KILLS);
-            case PlatformEvents.CONTAINER_RESTARTED -> count(MetricId.CONTAINER_RESTARTS);
-            case PlatformEvents.EVICTION_REFUSED -> count(MetricId.REFUSED_EVICTIONS);
-            case PlatformEvents.POD_READY -> unready.remove(node);
-            case PlatformEvents.POD_UNREADY -> {
-                unready.add(node);
-                values.merge(MetricId.MOST_PODS_UNAVAILABLE, (double) unready.size(), Math::max);
-            }
-            default -> {}
-        }
-    }
+private static List<Metric> ofPods(Timeline timeline) {
+    var unready = timeline.all(State.Unready.class);
+    long mostUnready = unready.stream().mapToLong(span -> unready.stream().filter(other -> other.isActiveAt(span.fromNanos())).count()).max().orElse(0);
+    return List.of(MetricId.PROBE_KILLS.of(timeline.all(State.ProbeKill.class).size()),
+            MetricId.GRACE_PERIOD_KILLS.of(timeline.all(State.GracePeriodOver.class).size()),
+            MetricId.CONTAINER_RESTARTS.of(timeline.all(State.ContainerRestarted.class).size()),
+            MetricId.REFUSED_EVICTIONS.of(timeline.all(State.EvictionRefused.class).size()),
+            MetricId.MOST_PODS_UNAVAILABLE.of(mostUnready));
+}
 
-    private static Optional<Reading> longestOf(Cause kind, List<Rollout> rollouts, RunEnd end) {
-        var longest = new LongestDuration("a " + kind, end);
-        for (var rollout : rollouts) {
-            if (rollout.kind() != kind) continue;
-            if (rollout.endNanos().isPresent())
-                longest.addFinished(rollout.startNanos(), rollout.endNanos().getAsLong());
-            else longest.addUnfinished(rollout.startNanos(), end.nanos());
-        }
-        return longest.reading();
+private static Optional<Reading> longestOf(Cause kind, Timeline timeline, RunEnd end) {
+    var longest = new LongestDuration("a " + kind, end);
+    for (var rollout : timeline.all(State.Rollout.class)) {
+        if (rollout.state().cause() != kind) continue;
+        if (rollout.untilNanos() == Span.OPEN) longest.addUnfinished(rollout.fromNanos(), end.nanos());
+        else longest.addFinished(rollout.fromNanos(), rollout.untilNanos());
     }
+    return longest.reading();
+}
 
-    private void count(MetricId id) {
-        values.merge(id, 1.0, Double::sum);
-    }
-
-    private void recordDuration(MetricId id, long nanos) {
-        values.merge(id, nanos / NANOS_PER_MILLI, Math::max);
-    }
-
-    /// Counts the shards whose slots an empty master serves, or whose nodes are all empty.
+/// Counts the shards whose slots an empty master serves, or whose nodes are all empty.
     private static long countEmptiedShards(World world) {
         Map<Integer, List<Host>> shards = new TreeMap<>();
         for (var host : world.hosts())

@@ -1,4 +1,7 @@
 package hearsay.simulations.metric;
+import hearsay.simulations.timeline.Timeline;
+import java.util.stream.Stream;
+import hearsay.simulations.timeline.State;
 
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.WorldEvent;
@@ -11,12 +14,9 @@ import java.util.List;
 /// @param nanos when the run ended
 record RunEnd(long healedNanos, boolean hasLiftedFault, long nanos) {
 
-    static RunEnd of(List<EventLogEntry> entries, long healedNanos, long nanos) {
+    static RunEnd of(Timeline timeline, long healedNanos, long nanos) {
         boolean hasLiftedFault =
-                entries.stream()
-                        .filter(entry -> entry.nanos() == healedNanos)
-                        .anyMatch(
-                                entry -> entry.is(WorldEvent.HEAL) || entry.is(WorldEvent.RESUME));
+                Stream.of(State.Healed.class, State.Resumed.class).flatMap(type -> timeline.all(type).stream()).anyMatch(span -> span.fromNanos() == healedNanos);
         return new RunEnd(healedNanos, hasLiftedFault, nanos);
     }
 

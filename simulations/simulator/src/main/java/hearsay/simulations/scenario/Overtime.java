@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.timeline.Timeline;
 
 import hearsay.node.fault.ClientFaultRule;
 import hearsay.simulations.check.MetricId;
@@ -58,7 +59,7 @@ public final class Overtime {
 
     private final Scenario scenario;
     private final FaultScheduler faults;
-    private final Supplier<List<EventLogEntry>> entries;
+    private final Supplier<Timeline> timeline;
     private final List<Host> hosts;
     private final RecoveryTimeout timeout;
     private final ShardHistory atEnd;
@@ -76,22 +77,22 @@ public final class Overtime {
 
     /// Create it when the window has ended.
     ///
-    /// @param entries returns the event log so far
+    /// @param entries returns the history so far
     /// @param hosts the nodes of a simulated world; empty for real processes
     public Overtime(
             Scenario scenario,
             FaultScheduler faults,
             RequestLog requests,
-            Supplier<List<EventLogEntry>> entries,
+            Supplier<Timeline> timeline,
             List<Host> hosts) {
         this.scenario = scenario;
         this.faults = faults;
-        this.entries = entries;
+        this.timeline = timeline;
         this.hosts = hosts;
         timeout = new RecoveryTimeout(scenario, faults);
         endNanos = faults.endNanos();
         changeNanos = endNanos;
-        atEnd = ServiceHistory.shardsOf(entries.get(), scenario.world(), faults, hosts);
+        atEnd = ServiceHistory.shardsOf(timeline.get(), scenario.world(), faults, hosts);
         outages = new OpenOutages(atEnd, requests);
     }
 
@@ -138,14 +139,14 @@ public final class Overtime {
     /// the whole event log, so the intervals grow.
     private boolean look(long nowNanos) {
         nextLookNanos = nowNanos + Math.max(MIN_LOOK_NANOS, (nowNanos - endNanos) / 8);
-        List<EventLogEntry> log = entries.get();
+        Timeline history = timeline.get();
         vacancies =
-                outages.vacanciesIn(ServiceHistory.shardsOf(log, scenario.world(), faults, hosts));
+                outages.vacanciesIn(ServiceHistory.shardsOf(history, scenario.world(), faults, hosts));
         long hits = countLimitedHits();
         if (faults.hasExpiringFault() || hits > countedHits) changeNanos = nowNanos;
         countedHits = hits;
 
-        Duration time = timeout.ofOutage(vacancies, log);
+        Duration time = timeout.ofOutage(vacancies, history);
         if (vacancies.isEmpty() && outages.hasFailingRange() && !hosts.isEmpty())
             time = time.plus(timeout.ofDeadConnections());
         long deadline = Math.max(changeNanos, faults.lastChangeNanos()) + time.toNanos();

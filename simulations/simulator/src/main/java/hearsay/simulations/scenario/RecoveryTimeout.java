@@ -1,4 +1,7 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.timeline.Timeline;
+import java.util.stream.Stream;
+import hearsay.simulations.timeline.State;
 
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
@@ -41,7 +44,7 @@ record RecoveryTimeout(Scenario scenario, FaultScheduler faults) {
     /// Returns the timeout for an outage of a master, or of single clients.
     ///
     /// @param vacancies those that are open
-    Duration ofOutage(List<Vacancy> vacancies, List<EventLogEntry> entries) {
+    Duration ofOutage(List<Vacancy> vacancies, Timeline timeline) {
         WorldPlan world = scenario.world();
         Duration failovers =
                 Duration.ofNanos(MAX_FAILOVER_TIMES * ShardHistory.failoverNanos(world));
@@ -51,10 +54,10 @@ record RecoveryTimeout(Scenario scenario, FaultScheduler faults) {
                                 each.cause().callsForFailover()
                                         && each.untilNanos() == ShardHistory.OPEN);
         if (!lacksMaster || world.platform().kubernetes().isPresent())
-            return ofNodes(entries).plus(ofClients());
+            return ofNodes(timeline).plus(ofClients());
         if (world.isStandalone()) return Duration.ofSeconds(1).plus(ofData());
         // A failover that has been tried is tried again. One that nobody has begun will not come.
-        if (hasTriedFailover(entries)) return failovers.plus(ofNodes(entries));
+        if (hasTriedFailover(timeline)) return failovers.plus(ofNodes(timeline));
         Duration tilt = mayBeInTilt() ? SettleTime.TILT_PERIOD : Duration.ZERO;
         return failovers.plus(ofData()).plus(tilt);
     }
@@ -74,9 +77,9 @@ record RecoveryTimeout(Scenario scenario, FaultScheduler faults) {
     }
 
     /// Returns the timeout for a recovery of the nodes, as after the final healing.
-    Duration ofNodes(List<EventLogEntry> entries) {
+    Duration ofNodes(Timeline timeline) {
         WorldPlan world = scenario.world();
-        boolean backsOff = entries.stream().anyMatch(entry -> entry.is(PlatformEvents.BACK_OFF));
+        boolean backsOff = !timeline.all(State.BackOff.class).isEmpty();
         return SettleTime.defaultOf(world)
                 .plus(ofData())
                 .plus(world.platform().kubernetes().map(this::ofProbes).orElse(Duration.ZERO))
@@ -115,12 +118,8 @@ record RecoveryTimeout(Scenario scenario, FaultScheduler faults) {
         return refresh.plus(connection.socketTimeout().orElse(Duration.ZERO));
     }
 
-    private boolean hasTriedFailover(List<EventLogEntry> entries) {
-        return entries.stream()
-                .anyMatch(entry ->
-                        entry.nanos() >= faults.startNanos()
-                                && (entry.is(EventNames.ASKS_FOR_VOTES)
-                                        || entry.content() instanceof SentinelMilestoneEvent));
+    private boolean hasTriedFailover(Timeline timeline) {
+        return Stream.of(State.Candidate.class, State.TriesFailover.class, State.Leads.class).flatMap(type -> timeline.all(type).stream()).anyMatch(span -> span.fromNanos() >= faults.startNanos());
     }
 
     private boolean mayBeInTilt() {

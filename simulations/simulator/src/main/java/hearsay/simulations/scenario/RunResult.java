@@ -102,7 +102,7 @@ public record RunResult(
             StepReport steps,
             Optional<LoadReport> load,
             long stuckNanos) {
-        var service = ServiceHistory.of(world.eventLog(), history, scenario.world(), nemesis, world.hosts(), stuckNanos);
+        var service = ServiceHistory.of(Timeline.of(world.eventLog()), history, scenario.world(), nemesis, world.hosts(), stuckNanos);
         List<Metric> metrics = new ArrayList<>(FailoverMetrics.of(service, history));
         metrics.addAll(ClientMetrics.of(service, history, scenario.world()));
         metrics.addAll(PlatformMetrics.of(world, service));

@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.timeline.Timeline;
 
 import hearsay.client.demonstration.OneAtATime;
 import hearsay.client.demonstration.Promise;
@@ -646,7 +647,7 @@ public final class ScenarioRun {
     }
 
     private void awaitOperations() {
-        var extension = new WindowExtension(scenario, nemesis, world.eventLog()::entries);
+        var extension = new WindowExtension(scenario, nemesis, () -> Timeline.of(world.eventLog()));
         if (!extension.goesOn(world.nanos())) return;
         nemesis.cancelTriggers();
         workloadRunner.extendWindow();
@@ -661,7 +662,7 @@ public final class ScenarioRun {
                         scenario,
                         nemesis,
                         history.requests(),
-                        world.eventLog()::entries,
+                        () -> Timeline.of(world.eventLog()),
                         world.hosts());
         overtime.watchClients(workloadRunner, world.nanos());
         while (overtime.goesOn(world.nanos())) {

@@ -1,4 +1,8 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.timeline.Timeline;
+import java.util.stream.Stream;
+import hearsay.simulations.timeline.State;
+import hearsay.simulations.timeline.Span;
 
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.PlatformEvents;
@@ -30,7 +34,7 @@ public final class WindowExtension {
     private final Scenario scenario;
     private final FaultScheduler faults;
     private final RecoveryTimeout timeout;
-    private final Supplier<List<EventLogEntry>> entries;
+    private final Supplier<Timeline> timeline;
     private Progress progress = new Progress(List.of(), 0);
     private long progressNanos;
     private long nextLookNanos;
@@ -38,12 +42,12 @@ public final class WindowExtension {
     /// Under a capacity, the service needs some time after an operation to show that it recovers.
     private long minEndNanos;
 
-    /// @param entries returns the event log so far
+    /// @param entries returns the history so far
     public WindowExtension(
-            Scenario scenario, FaultScheduler faults, Supplier<List<EventLogEntry>> entries) {
+            Scenario scenario, FaultScheduler faults, Supplier<Timeline> timeline) {
         this.scenario = scenario;
         this.faults = faults;
-        this.entries = entries;
+        this.timeline = timeline;
         timeout = new RecoveryTimeout(scenario, faults);
     }
 
@@ -56,15 +60,15 @@ public final class WindowExtension {
         if (scenario.world().hasCapacity()) minEndNanos = nowNanos + EarlyEnd.RECOVERY_NANOS;
         if (nowNanos < nextLookNanos) return true;
         nextLookNanos = nowNanos + LOOK_NANOS;
-        List<EventLogEntry> log = entries.get();
+        Timeline history = timeline.get();
         var latest =
                 new Progress(
                         unfinished.stream().map(Map.Entry::getValue).toList(),
-                        log.stream().filter(each -> each.is(PlatformEvents.POD_DELETED)).count());
+                        history.all(State.Deleted.class).size());
         if (!latest.equals(progress) || faults.hasExpiringFault()) progressNanos = nowNanos;
         progress = latest;
         return unfinished.stream()
-                .map(each -> longestStepOf(each.getKey().injection().fault(), log))
+                .map(each -> longestStepOf(each.getKey().injection().fault(), history))
                 .anyMatch(time -> nowNanos - progressNanos < time.toNanos());
     }
 
@@ -74,20 +78,14 @@ public final class WindowExtension {
                 && !(attempt.scheduled().fault() instanceof Fault.Random);
     }
 
-    private Duration longestStepOf(Fault operation, List<EventLogEntry> log) {
+    private Duration longestStepOf(Fault operation, Timeline history) {
         // While all pods are ready, an operation on them waits for no node.
-        if (operation instanceof Fault.OnPods && areAllPodsReady(log)) return timeout.ofReadyPods();
-        return timeout.ofNodes(log).plus(pausesOf(operation));
+        if (operation instanceof Fault.OnPods && areAllPodsReady(history)) return timeout.ofReadyPods();
+        return timeout.ofNodes(history).plus(pausesOf(operation));
     }
 
-    private static boolean areAllPodsReady(List<EventLogEntry> log) {
-        Set<String> unready = new HashSet<>(); // never iterated
-        for (EventLogEntry entry : log) {
-            if (entry.is(PlatformEvents.POD_READY)) unready.remove(entry.source());
-            else if (entry.is(PlatformEvents.POD_UNREADY) || entry.is(PlatformEvents.POD_DELETED))
-                unready.add(entry.source());
-        }
-        return unready.isEmpty();
+    private static boolean areAllPodsReady(Timeline history) {
+        return Stream.of(State.Unready.class, State.Deleted.class).flatMap(type -> history.all(type).stream()).allMatch(span -> span.untilNanos() != Span.OPEN);
     }
 
     /// Returns the time for which an operation may wait on purpose between two of its steps.

@@ -1,4 +1,5 @@
 package hearsay.simulations.shard;
+import hearsay.simulations.shard.NodeObstacles.Obstacle;
 
 import hearsay.simulations.shard.ShardHistory.Vacancy;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import java.util.function.Function;
 /// @param endNanos when the scenario ended
 /// @param healedNanos when all faults were healed
 record Absences(
-        Function<String, NodeTimeline> timelines,
+        Function<String, List<Obstacle>> logged,
         NodeObstacles obstacles,
         long failoverNanos,
         long endNanos,
@@ -51,8 +52,7 @@ record Absences(
         long fromNanos = vacancy.fromNanos();
         if (obstacles.dropsAllPackets(Integer.parseInt(vacancy.master()), fromNanos))
             return Optional.of(with(vacancy, LossCause.CUT_OFF, vacancy.untilNanos()));
-        return timelines.apply(vacancy.master()).since(fromNanos - 1).stream()
-                .filter(failure -> failure.fromNanos() <= fromNanos)
+        return logged.apply(vacancy.master()).stream().filter(failure -> failure.fromNanos() <= fromNanos && fromNanos <= failure.untilNanos())
                 .flatMap(failure -> causedBy(failure, vacancy).stream())
                 .filter(loss ->
                         Math.min(loss.untilNanos(), healedNanos) - fromNanos > failoverNanos)
@@ -61,7 +61,7 @@ record Absences(
 
     /// Every master refuses clients for a while after its start, so only one that does so until the
     /// final healing has failed to come back.
-    private Optional<Vacancy> causedBy(NodeTimeline.Interval failure, Vacancy vacancy) {
+    private Optional<Vacancy> causedBy(Obstacle failure, Vacancy vacancy) {
         if (failure.cause() == LossCause.CUT_OFF || failure.cause() == LossCause.UNREACHABLE) {
             long untilNanos = Math.min(failure.untilNanos(), vacancy.untilNanos());
             return Optional.of(with(vacancy, LossCause.CUT_OFF, untilNanos));

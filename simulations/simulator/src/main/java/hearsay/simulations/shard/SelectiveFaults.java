@@ -1,4 +1,7 @@
 package hearsay.simulations.shard;
+import hearsay.simulations.timeline.Timeline;
+import hearsay.simulations.timeline.State;
+import hearsay.simulations.timeline.Span;
 
 import hearsay.node.fault.ClientFaultRule;
 import hearsay.simulations.check.Request;
@@ -27,13 +30,10 @@ final class SelectiveFaults {
             return effect.rule();
         }
 
-        void addIfOwn(EventLogEntry hit) {
-            if (fromNanos <= hit.nanos()
-                    && hit.nanos() <= untilNanos
-                    && nodesByHit.size() < rule().times()
-                    && hit.fact().equals(new Fact.RuleHit(rule())))
-                nodesByHit.put(hit.nanos(), hit.source());
-        }
+        void addIfOwn(Span<State.Hit> hit) {
+if (fromNanos <= hit.fromNanos() && hit.fromNanos() <= untilNanos && nodesByHit.size() < rule().times() && hit.state().rule().equals(rule()))
+nodesByHit.put(hit.fromNanos(), hit.subject());
+}
 
         Collection<String> findHitNodes(Request request) {
             return nodesByHit.subMap(request.sentNanos(), true, request.endNanos(), true).values();
@@ -56,7 +56,7 @@ final class SelectiveFaults {
 
     private final List<Window> windows = new ArrayList<>();
 
-    SelectiveFaults(List<EventLogEntry> entries, FaultScheduler faults) {
+    SelectiveFaults(Timeline timeline, FaultScheduler faults) {
         for (var attempt : faults.attempts())
             if (ServiceEffect.of(attempt) instanceof HitsRequests effect)
                 windows.add(
@@ -65,10 +65,7 @@ final class SelectiveFaults {
                                 attempt.nanos(),
                                 Math.min(faults.endNanosOf(attempt), faults.healedNanos()),
                                 new TreeMap<>()));
-        if (windows.isEmpty()) return;
-        for (EventLogEntry entry : entries)
-            if (entry.is(WorldEvent.CLIENT_FAULT))
-                windows.forEach(window -> window.addIfOwn(entry));
+        for (var hit : timeline.all(State.Hit.class)) windows.forEach(window -> window.addIfOwn(hit));
     }
 
     /// Returns the whole time of each fault that has hit one of these failures on a master, and

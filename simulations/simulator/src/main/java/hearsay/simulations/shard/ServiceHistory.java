@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 /// It lasts from time 0 of the scenario until the final healing, by which every request has ended.
 public final class ServiceHistory {
 
-    private final List<EventLogEntry> entries;
+    
     private final Timeline whole;
 private final Timeline timeline;
 private final ShardHistory shards;
@@ -43,13 +43,13 @@ private final ShardHistory shards;
     private final long dueCount;
     private final long slowestWriteNanos;
 
-    private ServiceHistory(List<EventLogEntry> entries, Timeline whole, Timeline unhealed,
+    private ServiceHistory(Timeline whole, Timeline unhealed,
             ShardHistory shards,
             RequestLog log,
             SelectiveFaults selective,
             BlindSpots blindSpots,
             long stuckNanos) {
-        this.entries = entries;
+        
         this.shards = shards;
         
 
@@ -78,21 +78,15 @@ timeline = unhealed.plus(clientFailures.spans(longestOutage()));
     /// @param hosts the nodes of a simulated world; empty for real processes
     /// @param stuckNanos an outage that goes on after this time, and until the final healing,
     ///   cannot end by itself; [ShardHistory#OPEN] if the run does not show that of any outage
-    public static ServiceHistory of(EventLog log,
+    public static ServiceHistory of(Timeline whole,
             History history,
             WorldPlan world,
             FaultScheduler faults,
             List<Host> hosts,
             long stuckNanos) {
-        var entries = log.entries();
-var whole = Timeline.of(log);
-var obstacles = new NodeObstacles(world, faults, hosts); var selective = new SelectiveFaults(entries, faults);
-        var unhealed =
-                entries.stream().takeWhile(entry -> !faults.isAfterHealing(entry.nanos())).toList();
-        return new ServiceHistory(unhealed, whole, whole.before(faults::isAfterHealing),
-                ShardTracker.of(unhealed, world, obstacles, faults),
-                
-                history.requests(),
+        var selective = new SelectiveFaults(whole, faults);
+var unhealed = whole.before(faults::isAfterHealing);
+return new ServiceHistory(whole, unhealed, shardsOf(unhealed, world, faults, hosts), history.requests(),
                 selective,
                 new BlindSpots(world, faults, selective, !hosts.isEmpty()),
                 stuckNanos);
@@ -100,19 +94,13 @@ var obstacles = new NodeObstacles(world, faults, hosts); var selective = new Sel
 
     /// Returns only the masters' part of a world's history so far.
     public static ShardHistory shardsOf(World world, FaultScheduler faults) {
-        return shardsOf(world.eventLog().entries(), world.plan(), faults, world.hosts());
+        return shardsOf(Timeline.of(world.eventLog()), world.plan(), faults, world.hosts());
     }
 
     /// @param hosts the nodes of a simulated world; empty for real processes
-    public static ShardHistory shardsOf(
-            List<EventLogEntry> entries, WorldPlan world, FaultScheduler faults, List<Host> hosts) {
-        return ShardTracker.of(entries, world, new NodeObstacles(world, faults, hosts), faults);
-    }
-
-    /// Returns the event log without the final healing and whatever that may have caused.
-    public List<EventLogEntry> entries() {
-        return entries;
-    }
+    public static ShardHistory shardsOf(Timeline timeline, WorldPlan world, FaultScheduler faults, List<Host> hosts) {
+return ShardTracker.of(timeline, world, faults, hosts);
+}
 
     /// Returns the states of the nodes and of the clients, without the final healing and whatever that may have caused.
 public Timeline timeline() {

@@ -1,4 +1,12 @@
 package hearsay.simulations.shard;
+import hearsay.simulations.timeline.Timeline;
+import java.util.stream.Stream;
+import hearsay.simulations.timeline.State;
+import hearsay.simulations.timeline.Span;
+import hearsay.simulations.world.Host;
+import java.util.Comparator;
+import hearsay.simulations.shard.ShardHistory.Membership;
+import hearsay.simulations.shard.NodeObstacles.Obstacle;
 
 import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.topology.ClusterPlan;
@@ -11,7 +19,6 @@ import hearsay.simulations.eventlog.SentinelMilestoneEvent;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.serverlog.ServerEvent;
-import hearsay.simulations.shard.NodeTimeline.Onset;
 import hearsay.simulations.shard.ShardHistory.Failover;
 import hearsay.simulations.shard.ShardHistory.Tenure;
 import hearsay.simulations.shard.ShardHistory.Vacancy;
@@ -26,19 +33,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/// Derives the [ShardHistory] from an event log, in any runtime.
+/// Derives the [ShardHistory] from the roles and elections in a timeline.
 final class ShardTracker {
 
     /// A cluster gives up a manual failover after 5 s.
     private static final long ORDER_VALIDITY_NANOS = 6_000_000_000L;
 
-    private static final String DOWN = "down";
-    private static final String PAUSED = "paused";
-    private static final String LOADING = "loading";
-    private static final String MOVED = "moved";
-    private static final String FORGOTTEN = "forgotten";
-    private static final String HANDOVER = "handover";
-    private static final String CLUSTER_DOWN = "cluster down";
+    
 
     private static final class Shard {
         final int firstSlot;
@@ -69,14 +70,9 @@ final class ShardTracker {
 
     private static final class Node {
         final String name;
-        final NodeTimeline timeline = new NodeTimeline();
+        
         int shard;
         boolean isMaster;
-        boolean hasRestarted;
-
-        /// The node does not return from a stall that begins at this time.
-        long finalSaveNanos = ShardHistory.OPEN;
-
         Node(String name, int shard) {
             this.name = name;
             this.shard = shard;
@@ -90,6 +86,7 @@ final class ShardTracker {
     private final Map<Integer, Shard> shards = new TreeMap<>();
     private final List<Tenure> tenures = new ArrayList<>();
     private final List<Failover> failovers = new ArrayList<>();
+private final List<Membership> memberships = new ArrayList<>();
 
     private ShardTracker(WorldPlan world, NodeObstacles obstacles) {
         this.world = world;
@@ -98,6 +95,7 @@ final class ShardTracker {
             int port = world.firstPort() + index;
             var node = new Node(Integer.toString(port), world.shardIndexOf(port));
             nodes.put(node.name, node);
+memberships.add(new Membership(node.name, node.shard, 0));
             if (node.shard != index) continue;
             SlotSet slots = initialSlots(index);
             shards.put(index, new Shard(slots, node));
@@ -106,12 +104,10 @@ final class ShardTracker {
     }
 
     static ShardHistory of(
-            List<EventLogEntry> entries,
-            WorldPlan world,
-            NodeObstacles obstacles,
-            FaultScheduler faults) {
+            Timeline timeline, WorldPlan world, FaultScheduler faults, List<Host> hosts) {
+var obstacles = new NodeObstacles(timeline, world, faults, hosts);
         var tracker = new ShardTracker(world, obstacles);
-        entries.forEach(tracker::onEntry);
+        timeline.spans().forEach(tracker::onSpan);
         for (Shard shard : tracker.shards.values())
             tracker.endTenure(shard, ShardHistory.OPEN, Optional.empty());
         var ranges =
@@ -121,15 +117,14 @@ final class ShardTracker {
         long failoverNanos = ShardHistory.failoverNanos(world);
         var absences =
                 new Absences(
-                        name -> Objects.requireNonNull(tracker.nodes.get(name)).timeline,
+                        tracker::loggedObstacles,
                         obstacles,
                         failoverNanos,
                         faults.endNanos(),
                         faults.healedNanos());
         return new ShardHistory(
                 tracker.tenures,
-                tracker.failovers,
-                ranges,
+                tracker.failovers, tracker.memberships, ranges,
                 ranges.stream().flatMap(range -> absences.of(range.vacancies()).stream()).toList(),
                 faults.startNanos(),
                 faults.endNanos(),
@@ -144,171 +139,46 @@ final class ShardTracker {
         return SlotSet.range(range.first(), range.last());
     }
 
-    private void onEntry(EventLogEntry entry) {
-        Node node = nodes.get(entry.source());
-        if (entry.content() instanceof SentinelMilestoneEvent(Milestone milestone))
-            onMilestone(milestone, entry.nanos());
-        else if (entry.isFrom(EventLogEntry.WORLD)) onNetworkEvent(entry);
-        else if (node != null && shards.containsKey(node.shard)) {
-            onProcessEvent(node, entry);
-            onRoleEvent(node, entry);
+    private void onSpan(Span<?> span) {
+    long nanos = Math.max(0, span.fromNanos());
+    if (span.state() instanceof State.Leads leader && leader.isForced())
+        shards.forEach((index, shard) -> {
+            if (shards.size() == 1 || world.masterName(index).equals(leader.group())) order(shard, nanos);
+        });
+    Node node = nodes.get(span.state() instanceof State.Migrating move ? move.target() : span.subject());
+    if (node == null || !shards.containsKey(node.shard)) return;
+    Shard shard = shardOf(node);
+    switch (span.state()) {
+        case State.Migrating move -> owners.beginMove(SlotSet.range(move.first(), move.last()), node.shard, nanos);
+        case State.Migrated move -> owners.finishMove(SlotSet.range(move.first(), move.last()), node.shard, nanos);
+        case State.Ordered _ -> order(shard, nanos);
+        case State.OrderAbandoned _ when world.managed().isPresent() -> shard.order = Optional.empty();
+        case State.Elected _ -> onElected(node, nanos);
+        case State.InitialMaster _, State.Master _ -> {
+            node.isMaster = true;
+            // In a cluster, a node also becomes a master when it is reset.
+            boolean isPromoted = !world.isCluster() && span.state() instanceof State.Master;
+            // Real processes keep the roles that the previous run has left.
+            if (isPromoted || nanos == 0) replace(shard, node, nanos);
         }
-    }
-
-    private void onProcessEvent(Node node, EventLogEntry entry) {
-        NodeTimeline timeline = node.timeline;
-        long nanos = entry.nanos();
-        switch (entry.type()) {
-            case WorldEvent.CRASH,
-                    WorldEvent.POWER_CUT,
-                    WorldEvent.EXITED,
-                    WorldEvent.FATAL_ERROR -> {
-                for (String key : List.of(PAUSED, LOADING, HANDOVER, CLUSTER_DOWN))
-                    timeline.end(key, nanos);
-                timeline.begin(DOWN, LossCause.DOWN, true, nanos);
-            }
-            case WorldEvent.START, WorldEvent.RESTART -> {
-                timeline.end(DOWN, nanos);
-                node.hasRestarted = true;
-                // A restarted master waits, because it may have been replaced.
-                if (world.isCluster())
-                    timeline.begin(CLUSTER_DOWN, LossCause.CLUSTER_DOWN, true, nanos);
-            }
-            case LogLine.TYPE -> {
-                if (entry.serverEvent() == ServerEvent.FINAL_SAVE_STARTED)
-                    node.finalSaveNanos = nanos;
-            }
-            case WorldEvent.PAUSE -> {
-                boolean isExiting = nanos == node.finalSaveNanos;
-                timeline.begin(PAUSED, isExiting ? LossCause.DOWN : LossCause.PAUSED, true, nanos);
-            }
-            case WorldEvent.RESUME -> timeline.end(PAUSED, nanos);
-            case PlatformEvents.LOADING -> timeline.begin(LOADING, LossCause.DOWN, true, nanos);
-            case PlatformEvents.SERVING, PlatformEvents.SYNCING -> timeline.end(LOADING, nanos);
-            case EventNames.STATE_FAIL ->
-                    timeline.begin(CLUSTER_DOWN, LossCause.CLUSTER_DOWN, true, nanos);
-            case EventNames.STATE_OK -> timeline.end(CLUSTER_DOWN, nanos);
-            case EventNames.HANDS_OVER -> timeline.begin(HANDOVER, LossCause.ORDERED, true, nanos);
-            case EventNames.GIVES_UP -> timeline.end(HANDOVER, nanos);
-            case WorldEvent.BECOMES_REPLICA -> {
-                timeline.end(HANDOVER, nanos);
-                timeline.end(MOVED, nanos);
-                timeline.end(FORGOTTEN, nanos);
-            }
-            case EventNames.BORN -> {
-                // The slots still belong to the former ID, which never answers again.
-                if (node.hasRestarted && shardOf(node).master == node)
-                    timeline.begin(FORGOTTEN, LossCause.DOWN, true, nanos);
-            }
-            case PlatformEvents.POD_CREATED -> {
-                if (isLostToSentinels(entry))
-                    timeline.begin(MOVED, LossCause.UNREACHABLE, true, nanos);
-            }
-            default -> {}
+        case State.Replica role -> {
+            node.isMaster = false;
+            if (shard.master == node)
+                nodes.values().stream().filter(other -> other.shard == node.shard && other.isMaster).findFirst().ifPresent(other -> replace(shard, other, nanos));
+            Optional.ofNullable(nodes.get(role.peer())).ifPresent(master -> follow(node, master, nanos));
         }
+        default -> {}
     }
+}
 
-    /// Sentinels learn a node's new IP address only from its master, when it has become a replica.
-    private boolean isLostToSentinels(EventLogEntry podCreated) {
-        return world.sentinelPlan().sentinels() > 0
-                && podCreated.has(PlatformEvents.HAS_NEW_ADDRESS, true)
-                && !world.platform().kubernetes().orElseThrow().announcesHostnames();
-    }
-
-    private void onNetworkEvent(EventLogEntry entry) {
-        if (entry.fact() instanceof Fact.FaultEnded(String start)) {
-            for (Node node : nodes.values()) node.timeline.end(start, entry.nanos());
-            return;
-        }
-        boolean isPartition = entry.is(WorldEvent.PARTITION);
-        if (!isPartition && !entry.is(WorldEvent.FAULT)) return;
-        List<String> targets =
-                entry.detail(WorldEvent.NODES, String.class)
-                        .map(names -> List.of(names.split(" ")))
-                        .orElse(List.of());
-        String key = entry.text();
-        LossCause cause =
-                isPartition && canBeDetected(entry.fact()) ? LossCause.CUT_OFF : LossCause.IMPAIRED;
-        for (Node node : nodes.values()) {
-            boolean isTarget = targets.contains(node.name);
-            if (isTarget) node.timeline.begin(key, cause, false, entry.nanos());
-            else if (isPartition) node.timeline.beginPartitionOfOthers(key, entry.nanos());
-        }
-    }
-
-    /// Returns whether a partition takes its targets from enough nodes to have them declared
-    /// failed.
-    private boolean canBeDetected(Fact partition) {
-        if (!(partition instanceof Fact.LinksCut(List<Integer> others))) return true;
-        if (world.isCluster())
-            return shards.values().stream()
-                            .filter(shard -> others.contains(Integer.parseInt(shard.master.name)))
-                            .count()
-                    > world.masters() / 2;
-        return others.stream().filter(port -> !nodes.containsKey(port.toString())).count()
-                >= world.sentinelPlan().quorum();
-    }
-
-    private void onRoleEvent(Node node, EventLogEntry entry) {
-        long nanos = entry.nanos();
-        Shard shard = shardOf(node);
-        if (entry.is(Fact.Kind.ROLES_ORDERED) || entry.fact() instanceof Fact.SlotsMoving)
-            node.timeline.end(FORGOTTEN, nanos);
-        if (entry.fact() instanceof Fact.SlotsMoving(int first, int last))
-            owners.beginMove(SlotSet.range(first, last), node.shard, nanos);
-        if (entry.fact() instanceof Fact.SlotsMoved(int first, int last))
-            owners.finishMove(SlotSet.range(first, last), node.shard, nanos);
-        switch (entry.type()) {
-            case EventNames.HANDS_OVER, "forced-failover" -> order(shard, nanos);
-            case EventNames.GIVES_UP -> {
-                if (world.managed().isPresent()) shard.order = Optional.empty();
-            }
-            case EventNames.TAKEOVER -> {
-                order(shard, nanos);
-                onElected(node, nanos);
-            }
-            case EventNames.ELECTED, WorldEvent.PROMOTED -> onElected(node, nanos);
-            case WorldEvent.BECOMES_MASTER -> {
-                node.isMaster = true;
-                // In a cluster, a node also becomes a master when it is reset.
-                boolean isPromoted = !world.isCluster() && entry.isPromotion();
-                // Real processes keep the roles that the previous run has left.
-                if (isPromoted || nanos <= 0) replace(shard, node, nanos);
-            }
-            case WorldEvent.BECOMES_REPLICA -> {
-                node.isMaster = false;
-                if (shard.master == node)
-                    nodes.values().stream()
-                            .filter(other -> other.shard == node.shard && other.isMaster)
-                            .findFirst()
-                            .ifPresent(other -> replace(shard, other, nanos));
-            }
-            case LogLine.TYPE ->
-                    ServerEvent.masterOf(entry.text())
-                            .map(master -> nodes.get(Integer.toString(master.port())))
-                            .ifPresent(master -> follow(node, master, nanos));
-            default -> {}
-        }
-    }
-
-    private void onMilestone(Milestone milestone, long nanos) {
-        if (milestone instanceof Milestone.Elected elected && elected.forced())
-            shards.forEach((index, shard) -> {
-                if (shards.size() == 1 || world.masterName(index).equals(elected.master()))
-                    order(shard, nanos);
-            });
-        if (milestone instanceof Milestone.Promoted promoted)
-            Optional.ofNullable(nodes.get(Integer.toString(promoted.replica().port())))
-                    .ifPresent(node -> onElected(node, nanos));
-    }
-
-    /// A master of a cluster follows another shard when it has lost all its slots.
+/// A master of a cluster follows another shard when it has lost all its slots.
     private void follow(Node node, Node master, long nanos) {
         if (!world.isCluster() || node.shard == master.shard) return;
         Shard left = shardOf(node);
         if (left.master == node && shards.containsKey(master.shard))
             owners.finishMove(owners.slotsOf(node.shard), master.shard, nanos);
         node.shard = master.shard;
+memberships.add(new Membership(node.name, node.shard, nanos));
     }
 
     private static void order(Shard shard, long nanos) {
@@ -389,14 +259,43 @@ final class ShardTracker {
     private Onset explainReplacement(Shard shard, long nanos) {
         boolean isManaged = world.managed().isPresent();
         long timeoutNanos = world.detectionTimeout().toNanos();
-        NodeTimeline timeline = shard.master.timeline;
+        
         var order =
                 shard.order.filter(
                         _ -> isManaged || nanos - shard.orderedNanos <= ORDER_VALIDITY_NANOS);
-        return timeline.findExitSince(nanos - timeoutNanos, shard.sinceNanos)
-                .filter(_ -> isManaged && order.isEmpty())
-                .orElseGet(() -> timeline.explain(shard.sinceNanos, nanos, timeoutNanos, order));
-    }
+        List<Obstacle> own = duringTenure(loggedObstacles(shard.master.name), shard, nanos).toList();
+    List<Obstacle> failures = own.stream().filter(each -> each.cause().callsForFailover()).toList();
+    if (order.isPresent() && failures.stream().allMatch(each -> each.untilNanos() != Span.OPEN)) return order.get();
+    return Onset.ofExit(failures, nanos - timeoutNanos).filter(_ -> isManaged && order.isEmpty())
+            .orElseGet(() -> Onset.of(failures, impairmentsOf(shard, own, nanos), nanos, timeoutNanos, order.isPresent()))
+            .since(shard.sinceNanos);
+}
+
+/// A partition that was aimed at others explains a failover only if no recent fault was aimed at the master.
+private List<Obstacle> impairmentsOf(Shard shard, List<Obstacle> own, long nanos) {
+    long recentNanos = nanos - ShardHistory.failoverNanos(world);
+    var indirect = duringTenure(obstacles.partitionsOfOthers(shard.master.name), shard, nanos)
+            .filter(each -> nanos - Math.max(shard.sinceNanos, each.fromNanos()) >= world.detectionTimeout().toNanos() / 4);
+    return Stream.concat(own.stream().filter(each -> each.cause() == LossCause.IMPAIRED), indirect)
+            .sorted(Comparator.comparing((Obstacle each) -> each.untilNanos() >= recentNanos && own.contains(each))
+                    .thenComparingLong(Obstacle::untilNanos).thenComparingLong(Obstacle::fromNanos).reversed())
+            .toList();
+}
+
+/// Returns the obstacles in the tenure of a shard's master, as they were known at some time.
+private static Stream<Obstacle> duringTenure(List<Obstacle> all, Shard shard, long nanos) {
+    return all.stream().filter(each -> each.untilNanos() > shard.sinceNanos && each.fromNanos() <= nanos)
+            .map(each -> each.untilNanos() > nanos ? new Obstacle(each.cause(), each.fromNanos(), Span.OPEN) : each);
+}
+
+private List<Obstacle> loggedObstacles(String node) {
+    return Stream.concat(obstacles.ofProcess(node, this::wasMaster).stream(), obstacles.ofLinks(node, this::wasMaster).stream()).sorted(Obstacle.BY_TIME).toList();
+}
+
+private boolean wasMaster(String node, long nanos) {
+    return tenures.stream().anyMatch(each -> each.isOf(node, nanos))
+            || shards.values().stream().anyMatch(shard -> shard.master.name.equals(node) && shard.sinceNanos <= nanos);
+}
 
     private void endTenure(Shard shard, long nanos, Optional<Onset> onset) {
         tenures.add(
@@ -418,7 +317,9 @@ final class ShardTracker {
         Node master = shard.announced;
         long fromNanos = shard.recordedNanos;
         shard.recordedNanos = untilNanos;
-        for (var each : obstaclesOf(master, fromNanos))
+        var all = new ArrayList<>(obstacles.unlogged(Integer.parseInt(master.name)));
+all.addAll(obstacles.ofProcess(master.name, this::wasMaster));
+for (var each : all)
             new Vacancy(
                             shard.firstSlot,
                             master.name,
@@ -430,16 +331,7 @@ final class ShardTracker {
                     .ifPresent(shard.vacancies::add);
     }
 
-    /// Returns at least the obstacles that reach beyond a time.
-    private List<NodeObstacles.Obstacle> obstaclesOf(Node node, long nanos) {
-        var all = new ArrayList<>(obstacles.of(Integer.parseInt(node.name)));
-        for (var interval : node.timeline.since(nanos))
-            if (interval.stopsServing())
-                all.add(
-                        new NodeObstacles.Obstacle(
-                                interval.cause(), interval.fromNanos(), interval.untilNanos()));
-        return all;
-    }
+    
 
     private Shard shardOf(Node node) {
         return Objects.requireNonNull(shards.get(node.shard));

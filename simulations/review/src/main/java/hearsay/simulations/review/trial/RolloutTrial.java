@@ -1,6 +1,5 @@
 package hearsay.simulations.review.trial;
 
-import hearsay.simulations.metric.Rollout;
 import hearsay.simulations.world.World;
 import java.time.Duration;
 import java.util.List;
