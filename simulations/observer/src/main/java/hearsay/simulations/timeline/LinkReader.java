@@ -80,7 +80,10 @@ final class LinkReader {
 
     private void follow(HostPort address) {
         String master = Integer.toString(address.port());
-        if (masterOf(node).equals(master)) return;
+        if (masterOf(node).equals(master)) {
+states.amend(node, new State.Replica(master, address.host()));
+return;
+}
 enter(new State.Replica(master, address.host()));
 loseLink();
     }

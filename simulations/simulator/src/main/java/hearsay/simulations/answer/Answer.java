@@ -86,9 +86,9 @@ public record Answer(
                                 .formatted(
                                         Courses.describeKinds(runs), Courses.worstOf(runs).seed());
         return new Answer(
-                Headline.of(verdict, runs, rows, missedGoals),
+                Headline.of(scenario.world(), verdict, runs, rows, missedGoals),
                 limits,
-                OutcomeReport.findings(runs, rows).concludedBy(conclusion),
+                OutcomeReport.findings(scenario, runs, rows).concludedBy(conclusion),
                 verdict,
                 heading,
                 timeline);

@@ -1,4 +1,5 @@
 package hearsay.simulations.answer;
+import java.util.OptionalDouble;
 
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.MetricId;
@@ -24,11 +25,7 @@ final class ClientLoad {
 
     /// Returns text such as `30 clients, which send 1,000 requests per second and time out after 2
     /// s`, with a note if they could not sustain that rate.
-    static String of(RunResult result) {
-        return of(result.scenario().workloads()) + blockedClientsNote(result);
-    }
-
-    private static String of(List<Workload> workloads) {
+    static String describe(List<Workload> workloads, OptionalDouble blockedRate) {
         int clientCount = workloads.stream().mapToInt(Workload::clients).sum();
         double rate = workloads.stream().mapToDouble(Workload::rate).sum();
         long timeoutNanos =
@@ -45,29 +42,25 @@ final class ClientLoad {
                 "%,d clients, which send %s and time out after %s",
                 clientCount,
                 rateText,
-                Durations.formatNanos(timeoutNanos));
-    }
+                Durations.formatNanos(timeoutNanos)) + (blockedRate.isEmpty() ? "" : ". Until a replica took over, most of them were blocked, and together they sent only %s; more clients would lose more".formatted(formatRate(blockedRate.getAsDouble()))); }
 
-    /// Returns a note on blocked clients. Empty if the request rate stayed above half of what it
+/// Returns the request rate of blocked clients during the longest failover. Empty if the request rate stayed above half of what it
     /// was, or if the rate is irrelevant: a killed master loses only what it has not yet
     /// replicated.
-    private static String blockedClientsNote(RunResult result) {
+    static OptionalDouble findBlockedRate(RunResult result) {
         var takeover =
                 result.shards().failovers().stream()
                         .filter(each -> each.failedNanos().isPresent())
                         .max(Comparator.comparingLong(each -> each.durationNanos().orElseThrow()));
         var lostByPartition = MetricId.lostBy(WorldEvent.PARTITION).find(result.metrics());
-        if (takeover.isEmpty() || lostByPartition.isEmpty()) return "";
+        if (takeover.isEmpty() || lostByPartition.isEmpty()) return OptionalDouble.empty();
         long failedNanos = takeover.get().failedNanos().orElseThrow();
         long electedNanos = takeover.get().electedNanos();
         double rateBefore =
                 requestRate(
                         result.history(), failedNanos - (electedNanos - failedNanos), failedNanos);
         double rateDuring = requestRate(result.history(), failedNanos, electedNanos);
-        if (rateDuring > rateBefore / 2) return "";
-        return ". Until a replica took over, most of them were blocked, and together they sent only "
-                + formatRate(rateDuring * result.scale())
-                + "; more clients would lose more";
+        return rateDuring > rateBefore / 2 ? OptionalDouble.empty() : OptionalDouble.of(rateDuring * result.scale());
     }
 
     private static double requestRate(History history, long fromNanos, long untilNanos) {

@@ -1,4 +1,7 @@
 package hearsay.simulations.answer;
+import hearsay.simulations.timeline.State;
+import java.util.OptionalLong;
+import java.util.Optional;
 
 import hearsay.node.proxy.OldConnections;
 import hearsay.simulations.check.Invariant;
@@ -19,136 +22,57 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Explains what client faults, migrations, buffer limits and the failovers of a managed primary
-/// did to the connections of clients and replicas.
-final class ConnectionFindings {
+/// What client faults, migrations, buffer limits and the failovers of a managed primary did to the connections of clients and replicas.
+///
+/// @param oldConnections the modes of the managed failovers that took place
+/// @param repeatedCount the repeated executions in the command log; empty if it shows neither one nor their absence
+/// @param drop the drop of a replica that caused a full sync
+/// @param redirects empty unless a migration has caused them
+public record ConnectionFindings(long hitCount, List<OldConnections> oldConnections, OptionalLong repeatedCount, Optional<State.Dropped> drop, long resentCount, Optional<Redirects> redirects) {
 
-    private final RunResult result;
-    private final List<ConnectionOptions> clients;
+    public record Redirects(long moved, long ask, long tryAgain) {}
 
-    ConnectionFindings(RunResult result) {
-        this.result = result;
-        clients =
-                Stream.concat(
-                                result.scenario().workloads().stream().map(Workload::connection),
-                                result.scenario().programs().stream()
-                                        .map(program -> program.connection()))
-                        .toList();
+    static ConnectionFindings of(RunResult result) {
+        var history = result.history();
+        // Without a relay, the service has no hold on connections.
+        boolean hasRelay = result.scenario().world().managed().filter(service -> !service.usesDns()).isPresent();
+        long repeated = count(MetricId.REPEATED_EXECUTIONS, result);
+        boolean ranOnce = result.verdicts().stream().anyMatch(each -> each instanceof InvariantResult.Satisfied && each.invariant().equals(Invariants.RUNS_ONCE));
+        return new ConnectionFindings(count(MetricId.CLIENT_FAULT_HITS, result),
+                result.service().whole().all(State.GotAddress.class).stream().filter(_ -> hasRelay).map(span -> span.state().oldConnections()).distinct().toList(),
+                repeated > 0 || ranOnce ? OptionalLong.of(repeated) : OptionalLong.empty(),
+                new SyncLoopDetector(result).findSingleDrop(),
+                IntStream.range(0, history.size()).filter(history::isResentWrite).count() * result.scale(), findRedirects(result));
+    }
+
+    /// A few MOVED replies follow every failover.
+    private static Optional<Redirects> findRedirects(RunResult result) {
+        var all = new Redirects(count(MetricId.MOVED_REPLIES, result), count(MetricId.ASK_REPLIES, result), count(MetricId.TRYAGAIN_REPLIES, result));
+        boolean hadFailover = result.shards().tenures().stream().anyMatch(each -> each.endedBy().isPresent());
+        return all.ask + all.tryAgain > 0 || (all.moved > 0 && !hadFailover) ? Optional.of(all) : Optional.empty();
+    }
+
+    private static long count(MetricId metric, RunResult result) {
+        return Math.round(metric.find(result.metrics()).orElse(0));
     }
 
     List<String> sentences() {
         List<String> sentences = new ArrayList<>();
-        long hits = (long) MetricId.CLIENT_FAULT_HITS.find(result.metrics()).orElse(0);
-        if (hits > 0) sentences.add("Client faults hit " + count(hits, "command") + ".");
-        for (var mode : oldConnections()) sentences.add(describe(mode));
-
-        MetricId.REPEATED_EXECUTIONS
-                .find(result.metrics())
-                .ifPresent(repeated -> sentences.add(describeRepetitions((long) repeated)));
-        new SyncLoopDetector(result).describeSingleDrop().ifPresent(sentences::add);
-        sentences.add(describeResentWrites());
-        sentences.add(describeRedirects());
-        sentences.removeIf(String::isEmpty);
+        if (hitCount > 0) sentences.add("Client faults hit " + Words.counted(hitCount, "command") + ".");
+        for (var mode : oldConnections) sentences.add(describe(mode));
+        repeatedCount.ifPresent(count -> sentences.add(count > 0 ? "The command log shows " + Words.counted(count, "repeated execution") + "." : "The command log shows that none of the checked commands ran twice."));
+        drop.ifPresent(each -> sentences.add("Replica %s needed a full sync: its master dropped it, because %s.".formatted(each.replica(), AlarmText.describe(each.reason()))));
+        if (resentCount > 0) sentences.add("The clients retried %s after an attempt without a reply. Such a write may be applied twice, or after a later one.".formatted(Words.counted(resentCount, "write")));
+        redirects.ifPresent(all -> sentences.add(String.format(Locale.ROOT, "The clients got %,d MOVED, %,d ASK and %,d TRYAGAIN replies.", all.moved, all.ask, all.tryAgain)));
         return sentences;
-    }
-
-    /// Returns the client settings that might have helped.
-    List<String> settingsToTry(List<Outage> outages) {
-        List<String> settings = new ArrayList<>();
-        boolean ranTwice = isViolated(Invariants.RUNS_ONCE) || isViolated(Invariants.NOTHING_TWICE);
-        if (ranTwice && clients.stream().anyMatch(ConnectionOptions::resend))
-            settings.add("workloads.connection.resend=no");
-        if (outages.isEmpty()) return settings;
-        if (outages.getFirst().isOngoing() && mayStayWithReplacedMaster())
-            settings.add("workloads.connection.refresh=5s");
-        var modes = oldConnections();
-        if (modes.contains(OldConnections.READONLY)
-                && outages.getFirst().isOngoing()
-                && clients.stream().anyMatch(client -> client.onReadOnly() == OnReadOnly.RETRY))
-            settings.add("workloads.connection.on-readonly=reconnect");
-        if (modes.contains(OldConnections.SILENT)
-                && clients.stream().anyMatch(client -> client.socketTimeout().isEmpty()))
-            settings.add("workloads.connection.socket-timeout=1s");
-        return settings;
-    }
-
-    private boolean mayStayWithReplacedMaster() {
-        return result.scenario().world().managed().isEmpty()
-                && MetricId.FAILOVERS.find(result.metrics()).orElse(0) > 0
-                && result.load().filter(load -> load.summary().backlog().remains()).isEmpty()
-                && clients.stream()
-                        .filter(ConnectionOptions::isShared)
-                        .flatMap(client -> client.library().stream())
-                        .anyMatch(library -> library.refresh().isEmpty());
-    }
-
-    private String describeResentWrites() {
-        var history = result.history();
-        long resent = IntStream.range(0, history.size()).filter(history::isResentWrite).count();
-        if (resent == 0) return "";
-        return "The clients retried %s after an attempt without a reply. Such a write may be applied twice, or after a later one."
-                .formatted(count(resent * result.scale(), "write"));
-    }
-
-    /// A few MOVED replies follow every failover, so only those of a migration get a sentence.
-    private String describeRedirects() {
-        double asks = MetricId.ASK_REPLIES.find(result.metrics()).orElse(0);
-        double retries = MetricId.TRYAGAIN_REPLIES.find(result.metrics()).orElse(0);
-        double moved = MetricId.MOVED_REPLIES.find(result.metrics()).orElse(0);
-        if (asks + retries == 0
-                && (moved == 0
-                        || result.shards().tenures().stream()
-                                .anyMatch(each -> each.endedBy().isPresent()))) return "";
-        return String.format(
-                Locale.ROOT,
-                "The clients got %,.0f MOVED, %,.0f ASK and %,.0f TRYAGAIN replies.",
-                moved,
-                asks,
-                retries);
-    }
-
-    private String describeRepetitions(long repeated) {
-        if (repeated > 0)
-            return "The command log shows " + count(repeated, "repeated execution") + ".";
-        return result.verdicts().stream()
-                        .anyMatch(each ->
-                                each instanceof InvariantResult.Satisfied
-                                        && each.invariant().equals(Invariants.RUNS_ONCE))
-                ? "The command log shows that none of the checked commands ran twice."
-                : "";
-    }
-
-    private boolean isViolated(Invariant invariant) {
-        return result.verdicts().stream()
-                .anyMatch(verdict ->
-                        verdict instanceof InvariantResult.Violated
-                                && verdict.invariant().equals(invariant));
-    }
-
-    /// Returns the modes of the managed failovers that took place.
-    private Set<OldConnections> oldConnections() {
-        Set<OldConnections> modes = new LinkedHashSet<>();
-        // Without a relay, the service has no hold on connections.
-        if (result.scenario().world().managed().map(ManagedPlan::usesDns).orElse(true))
-            return modes;
-        for (var entry : result.eventLog().entries())
-            if (entry.is(WorldEvent.PROMOTED))
-                for (var detail : entry.details())
-                    if (detail.value() instanceof OldConnections mode) modes.add(mode);
-        return modes;
     }
 
     private static String describe(OldConnections mode) {
         return switch (mode) {
             case CLOSE -> "The failover closes the connections to the old master.";
-            case READONLY ->
-                    "After the failover, open connections stay with the old master, which answers writes with READONLY.";
+            case READONLY -> "After the failover, open connections stay with the old master, which answers writes with READONLY.";
             case SILENT -> "After the failover, open connections get no more replies.";
             case DROPPED -> "After the failover, the packets of open connections are dropped.";
         };
-    }
-
-    private static String count(long number, String noun) {
-        return String.format(Locale.ROOT, "%,d %s%s", number, noun, number == 1 ? "" : "s");
     }
 }

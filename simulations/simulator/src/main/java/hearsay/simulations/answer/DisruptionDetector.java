@@ -1,4 +1,8 @@
 package hearsay.simulations.answer;
+import hearsay.simulations.timeline.Transfers;
+import hearsay.simulations.timeline.Timeline;
+import java.util.stream.Stream;
+import hearsay.simulations.shard.ShardHistory;
 import hearsay.simulations.timeline.State;
 import hearsay.simulations.timeline.Span;
 
@@ -19,139 +23,68 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Finds rolling updates and drains that took away more than the deployment could spare, or that
-/// never finished. Each mechanism is described by its first occurrence.
-final class DisruptionDetector implements MechanismDetector {
-
+/// Finds rolling updates and drains that took away more than the deployment could spare, or that never finished. Each alarm has its first occurrence.
+final class DisruptionDetector {
     private final RunResult result;
-    private final WorldPlan world;
-    private final NodeStatuses nodes;
-    private final Map<Mechanism.Kind, Mechanism> found = new EnumMap<>(Mechanism.Kind.class);
+    private final Timeline timeline;
+    private final ShardHistory shards;
 
-    /// The nodes whose last eviction was refused.
-    private final Set<String> refused = new TreeSet<>();
-
-    DisruptionDetector(RunResult result, NodeStatuses nodes) {
+    DisruptionDetector(RunResult result) {
         this.result = result;
-        this.nodes = nodes;
-        world = result.scenario().world();
+        timeline = result.service().whole();
+        shards = result.shards();
     }
 
-    @Override
-    public void onEntry(EventLogEntry entry) {
-        var node = nodes.get(entry.source());
-        if (node == null) return;
-        if (entry.is(PlatformEvents.EVICTION_REFUSED)) refused.add(node.name);
-        if (entry.is(PlatformEvents.POD_DELETED)) {
-            refused.remove(node.name);
-            var cause = NodeStatuses.causeOf(entry);
-            if (cause != Cause.DELETION && result.shards().isMasterAt(node.name, entry.nanos()))
-                checkReadiness(node, cause, entry.nanos());
-            if (cause == Cause.DRAIN) checkShard(node);
-        }
-        // Only at its exit is it known that a master has not handed over.
-        if (NodeStatuses.isExit(entry) && isEvictedMaster(node, entry.nanos()) && world.isCluster())
-            checkMajority(node, entry.nanos());
+    List<Alarm> find() {
+        var deletions = timeline.all(State.Deleted.class).stream().filter(span -> shards.nodes().contains(span.subject())).toList();
+        return Stream.of(
+                        deletions.stream().flatMap(span -> checkReadiness(span).stream()),
+                        deletions.stream().flatMap(span -> checkShard(span).stream()),
+                        timeline.all(State.Down.class).stream().flatMap(span -> checkMajority(span).stream()),
+                        timeline.all(State.Rollout.class).stream().filter(span -> span.untilNanos() == Span.OPEN).map(this::describeUnfinished))
+                .flatMap(alarms -> alarms.limit(1)).toList();
     }
 
-    private boolean isEvictedMaster(NodeStatuses.Status node, long nanos) {
-        return result.shards().isMasterAt(node.name, nanos) && node.deletion == Cause.DRAIN;
+    private Optional<Alarm> checkReadiness(Span<State.Deleted> deletion) {
+        long nanos = deletion.fromNanos();
+        Cause rollout = deletion.state().cause();
+        if (rollout == Cause.DELETION || !shards.isMasterAt(deletion.subject(), nanos)) return Optional.empty();
+        var ready = shards.peersOf(deletion.subject(), nanos).stream().filter(peer -> isReady(peer, nanos)).toList();
+        return ready.isEmpty() || ready.stream().anyMatch(peer -> new Transfers(timeline, peer).hasSyncedAt(nanos))
+                ? Optional.empty() : Optional.of(new Alarm.ReadyTooEarly(rollout, deletion.subject(), ready));
     }
 
-    private void checkReadiness(NodeStatuses.Status master, @Nullable Cause cause, long nanos) {
-        var ready = nodes.peersOf(master).stream().filter(peer -> peer.isReady).toList();
-        if (ready.isEmpty() || ready.stream().anyMatch(peer -> peer.hasSyncedAt(nanos))) return;
-        var probe = world.platform().kubernetes().orElseThrow().probes().get(Probe.Kind.READINESS);
-        boolean checksSync = probe != null && probe.check() == Probe.Check.SYNCED;
-        add(
-                Mechanism.Kind.READY_TOO_EARLY,
-                "The %s deleted master %s before %s had its data, because %s."
-                        .formatted(
-                                cause,
-                                master.name,
-                                names(ready),
-                                checksSync
-                                        ? "the readiness probe had not yet noticed the lost link"
-                                        : "a replica counts as ready before it has synced"),
-                checksSync
-                        ? "a readiness probe that fails sooner"
-                        : "a readiness probe that requires master_link_status:up");
+    private Optional<Alarm> checkShard(Span<State.Deleted> deletion) {
+        long nanos = deletion.fromNanos();
+        var peers = shards.peersOf(deletion.subject(), nanos);
+        boolean isSpared = peers.stream().anyMatch(peer -> isReady(peer, nanos) && !timeline.isAt(nanos, peer, State.Deleted.class));
+        return deletion.state().cause() != Cause.DRAIN || peers.isEmpty() || isSpared ? Optional.empty() : Optional.of(new Alarm.ShardEvicted(deletion.subject(), peers));
     }
 
-    private void checkShard(NodeStatuses.Status node) {
-        var peers = nodes.peersOf(node);
-        if (peers.isEmpty()
-                || peers.stream().anyMatch(peer -> peer.isReady && peer.deletion == null)) return;
-        add(
-                Mechanism.Kind.SHARD_EVICTED,
-                "The drain evicted %s while the rest of its shard, %s, was unavailable: %s."
-                        .formatted(node.name, names(peers), budgetRole()),
-                budgetRemedy());
+    /// Only at its exit is it known that a master has not handed over.
+    private Optional<Alarm> checkMajority(Span<State.Down> exit) {
+        WorldPlan world = result.scenario().world();
+        long nanos = exit.fromNanos();
+        var gone = shards.nodes().stream()
+                .filter(node -> shards.isMasterAt(node, nanos) && timeline.isAt(nanos, node, State.Down.class))
+                .filter(node -> timeline.at(nanos, node, State.Deleted.class).equals(Optional.of(new State.Deleted(Cause.DRAIN)))).toList();
+        boolean keepsMajority = gone.size() < 2 || world.masters() - gone.size() > world.masters() / 2;
+        return !world.isCluster() || keepsMajority ? Optional.empty() : Optional.of(new Alarm.MajorityEvicted(gone));
     }
 
-    private void checkMajority(NodeStatuses.Status node, long nanos) {
-        var gone =
-                nodes.all().stream()
-                        .filter(other ->
-                                isEvictedMaster(other, nanos) && (other == node || !other.isUp))
-                        .toList();
-        if (gone.size() < 2 || world.masters() - gone.size() > world.masters() / 2) return;
-        add(
-                Mechanism.Kind.MAJORITY_EVICTED,
-                "The drain left %s of the %s masters down at once (%s), so no majority could elect replacements: %s."
-                        .formatted(gone.size(), world.masters(), names(gone), budgetRole()),
-                budgetRemedy());
+    private Alarm describeUnfinished(Span<State.Rollout> rollout) {
+        Cause kind = rollout.state().cause();
+        return new Alarm.UnfinishedRollout(kind, result.nanos() - rollout.fromNanos(),
+                shards.nodes().stream().filter(node -> kind == Cause.DRAIN && isProtected(node)).toList(),
+                shards.nodes().stream().filter(node -> !isReady(node, result.nanos())).toList());
     }
 
-    private String budgetRole() {
-        return world.platform().kubernetes().flatMap(KubernetesPlan::budget).isPresent()
-                ? "the disruption budget allows that"
-                : "there is no disruption budget";
+    private boolean isProtected(String node) {
+        var refusals = timeline.all(node, State.EvictionRefused.class);
+        return !refusals.isEmpty() && timeline.next(refusals.getLast().fromNanos(), node, State.Deleted.class) == Span.OPEN;
     }
 
-    private String budgetRemedy() {
-        var strictest =
-                new DisruptionBudget(
-                        DisruptionBudget.Limit.MAX_UNAVAILABLE, 1, DisruptionBudget.Scope.ALL);
-        var budget = world.platform().kubernetes().flatMap(KubernetesPlan::budget);
-        return budget.equals(Optional.of(strictest))
-                ? ""
-                : "one disruption budget for all pods with maxUnavailable 1";
-    }
-
-    @Override
-    public List<Mechanism> mechanisms() {
-        for (var rollout : result.service().whole().all(State.Rollout.class)) if (rollout.untilNanos() == Span.OPEN) addUnfinished(rollout);
-        return List.copyOf(found.values());
-    }
-
-    private void addUnfinished(Span<State.Rollout> rollout) {
-        var unready = nodes.all().stream().filter(node -> !node.isReady).toList();
-        String sentence =
-                "The %s has not finished after %s"
-                        .formatted(
-                                rollout.state().cause(),
-                                Durations.formatNanos(result.nanos() - rollout.fromNanos()));
-        boolean isRefused = rollout.state().cause() == Cause.DRAIN && !refused.isEmpty();
-        if (isRefused) sentence += ": the disruption budget protects " + Words.list(refused);
-        if (!unready.isEmpty())
-            sentence +=
-                    "%s%s %s not ready"
-                            .formatted(
-                                    isRefused ? ", because " : ": ",
-                                    names(unready),
-                                    unready.size() == 1 ? "is" : "are");
-        add(
-                Mechanism.Kind.UNFINISHED,
-                sentence + ".",
-                isRefused && unready.isEmpty() ? "a disruption budget that lets one pod go" : "");
-    }
-
-    private void add(Mechanism.Kind kind, String sentence, String remedy) {
-        found.putIfAbsent(kind, new Mechanism(kind, sentence, remedy));
-    }
-
-    private static String names(List<NodeStatuses.Status> some) {
-        return Words.list(some.stream().map(node -> node.name).toList());
+    private boolean isReady(String node, long nanos) {
+        return timeline.all(node, State.Unready.class).stream().noneMatch(span -> span.isActiveAt(nanos));
     }
 }

@@ -1,4 +1,8 @@
 package hearsay.simulations.answer;
+import hearsay.simulations.timeline.Timeline;
+import java.util.stream.Stream;
+import hearsay.simulations.timeline.State;
+import hearsay.simulations.timeline.Span;
 
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.LostWrites;
@@ -37,13 +41,13 @@ final class EmptyRestartDetector {
 
     /// Returns the masters that restarted empty, and went on as masters.
     static List<EmptyRestart> of(RunResult result) {
-        List<Restart> restarts = findRestarts(result.eventLog().entries(), result.shards());
+        List<Restart> restarts = findRestarts(result);
         if (restarts.isEmpty()) return List.of();
         List<Operation> lostWrites = LostWrites.of(result.history());
         var emptiedNodes = new LinkedHashSet<EmptyRestart>();
         for (Restart restart : restarts) {
             if (hasLost(restart, lostWrites) && !hasPersistence(result, restart.node))
-                confirm(restart, result.eventLog().entries()).ifPresent(emptiedNodes::add);
+                confirm(restart, result).ifPresent(emptiedNodes::add);
         }
         return List.copyOf(emptiedNodes);
     }
@@ -51,11 +55,10 @@ final class EmptyRestartDetector {
     /// Returns whether a master went on after a restart without even the first write that it had
     /// acknowledged, whatever its persistence.
     static boolean hasEmptiedShard(RunResult result) {
-        var entries = result.eventLog().entries();
         List<Restart> restarts =
-                findRestarts(entries, result.shards()).stream()
+                findRestarts(result).stream()
                         .filter(restart ->
-                                !restart.wasFinalHealing && confirm(restart, entries).isPresent())
+                                !restart.wasFinalHealing && confirm(restart, result).isPresent())
                         .toList();
         if (restarts.isEmpty()) return false;
         List<Operation> lost = LostWrites.of(result.history());
@@ -79,19 +82,9 @@ final class EmptyRestartDetector {
     }
 
     private static boolean hasSaved(Restart restart, RunResult result) {
-        var saves =
-                EnumSet.of(
-                        ServerEvent.SAVE_FINISHED,
-                        ServerEvent.FINAL_SAVE_STARTED,
-                        ServerEvent.FULL_SYNC_LOADED);
-        return hasAof(result, restart.node)
-                || result.eventLog().entries().stream()
-                        .filter(entry ->
-                                entry.isFrom(restart.node) && entry.nanos() <= restart.crashedNanos)
-                        .anyMatch(entry ->
-                                result.clock().nanos(entry.nanos()) >= 0
-                                        && saves.contains(entry.serverEvent()));
-    }
+        long start = result.shards().startNanos();
+return hasAof(result, restart.node) || Stream.of(State.Saved.class, State.FullySynced.class).anyMatch(type -> result.service().whole().next(start, restart.node, type) <= restart.crashedNanos);
+}
 
     private static boolean keepsFirstWrite(Restart restart, History history, List<Operation> lost) {
         Set<Operation> lostWrites = Set.copyOf(lost); // never iterated
@@ -119,10 +112,9 @@ final class EmptyRestartDetector {
     /// Returns whether a master without an AOF went on with less data after a restart. It may have
     /// had an old snapshot.
     static boolean lackedAof(RunResult result) {
-        var entries = result.eventLog().entries();
-        return findRestarts(entries, result.shards()).stream()
+        return findRestarts(result).stream()
                 .filter(restart ->
-                        !hasAof(result, restart.node) && confirm(restart, entries).isPresent())
+                        !hasAof(result, restart.node) && confirm(restart, result).isPresent())
                 .anyMatch(restart -> hasLost(restart, LostWrites.of(result.history())));
     }
 
@@ -144,15 +136,12 @@ final class EmptyRestartDetector {
     }
 
     /// A master that is replaced after all has emptied nobody.
-    private static Optional<EmptyRestart> confirm(Restart restart, List<EventLogEntry> entries) {
-        for (EventLogEntry entry : entries) {
-            if (entry.nanos() < restart.crashedNanos || !entry.isFrom(restart.node)) continue;
-            if (entry.serverEvent() == ServerEvent.FULL_SYNC_SERVED)
-                return Optional.of(new EmptyRestart(restart.node, true, restart.wasFinalHealing));
-            if (entry.is(WorldEvent.BECOMES_REPLICA)) return Optional.empty();
-        }
-        return Optional.of(new EmptyRestart(restart.node, false, restart.wasFinalHealing));
-    }
+    private static Optional<EmptyRestart> confirm(Restart restart, RunResult result) {
+Timeline timeline = result.service().whole();
+long demotedNanos = timeline.next(restart.crashedNanos, restart.node, State.Replica.class);
+boolean wasCopied = timeline.all(State.FullySynced.class).stream().anyMatch(sync -> sync.state().peer().equals(restart.node) && sync.beganIn(restart.crashedNanos, demotedNanos));
+return wasCopied || demotedNanos == Span.OPEN ? Optional.of(new EmptyRestart(restart.node, wasCopied, restart.wasFinalHealing)) : Optional.empty();
+}
 
     private static boolean hasPersistence(RunResult result, String node) {
         return !result.scenario()
@@ -162,17 +151,9 @@ final class EmptyRestartDetector {
     }
 
     /// Returns the masters that restarted before they were replaced.
-    private static List<Restart> findRestarts(List<EventLogEntry> entries, ShardHistory shards) {
-        Map<String, Long> crashTimes = new LinkedHashMap<>();
-        List<Restart> restarts = new ArrayList<>();
-        for (EventLogEntry entry : entries) {
-            String node = entry.source();
-            if (NodeStatuses.isExit(entry)) crashTimes.put(node, entry.nanos());
-            if (!entry.is(WorldEvent.START) && !entry.is(WorldEvent.RESTART)) continue;
-            Long crashTime = crashTimes.remove(node);
-            if (crashTime != null && shards.isMasterAt(node, entry.nanos()))
-                restarts.add(new Restart(node, crashTime, entry.nanos() >= shards.healedNanos()));
-        }
-        return restarts;
-    }
+    private static List<Restart> findRestarts(RunResult result) {
+ShardHistory shards = result.shards();
+return result.service().whole().all(State.Down.class).stream().filter(down -> shards.isMasterAt(down.subject(), down.untilNanos()))
+.map(down -> new Restart(down.subject(), down.fromNanos(), down.untilNanos() >= shards.healedNanos())).toList();
+}
 }

@@ -28,7 +28,7 @@ record GuaranteeResult(
         var observations = result.history().workerRecords();
         if (observations.guarantees().isEmpty()) return List.of();
         var entries = observations.entries();
-        var causeFinder = CauseFinder.of(result.eventLog().entries());
+        var causeFinder = CauseFinder.of(result.eventLog());
         List<GuaranteeResult> outcomes = new ArrayList<>();
         for (Promise promise : observations.guarantees())
             outcomes.add(of(promise, promise.breaches(entries), causeFinder));

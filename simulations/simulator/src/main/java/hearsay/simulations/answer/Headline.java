@@ -1,4 +1,5 @@
 package hearsay.simulations.answer;
+import hearsay.simulations.world.WorldPlan;
 
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
@@ -19,15 +20,14 @@ import java.util.stream.Stream;
 public record Headline(Tone tone, String label, String reason) {
 
     /// @param missedGoals the harm that the goals of a study forbid
-    static Headline of(
-            Verdict verdict, List<RunSummary> runs, List<RunRow> rows, List<Harm> missedGoals) {
+    static Headline of(WorldPlan world, Verdict verdict, List<RunSummary> runs, List<RunRow> rows, List<Harm> missedGoals) {
         List<Harm> harms = new ArrayList<>(Harms.worstIn(runs));
         String harm = Harms.describe(runs);
         if (verdict.outcome() != Outcome.PASSED) {
             Headline failure =
                     ofFailedRuns(
                             verdict,
-                            explainStoppedUpgrade(verdict, runs)
+                            explainStoppedUpgrade(world, verdict, runs)
                                     .orElseGet(() -> explainFailure(verdict)),
                             rows);
             return harms.stream().anyMatch(each -> each.kind().isSerious())
@@ -50,7 +50,7 @@ public record Headline(Tone tone, String label, String reason) {
                 passed.isPresent(),
                 harms,
                 verdict,
-                Character.toUpperCase(reason.charAt(0)) + reason.substring(1));
+                Words.capitalize(reason));
     }
 
     /// Labels an answer whose exit code is 0. Only one without harm and warnings is plainly
@@ -84,13 +84,13 @@ public record Headline(Tone tone, String label, String reason) {
     }
 
     /// A stopped upgrade leaves every limit undecided, so no single limit is the reason.
-    private static Optional<String> explainStoppedUpgrade(Verdict verdict, List<RunSummary> runs) {
+    private static Optional<String> explainStoppedUpgrade(WorldPlan world, Verdict verdict, List<RunSummary> runs) {
         if (verdict.outcome() != Outcome.UNDECIDED || decidingLimit(verdict).isEmpty())
             return Optional.empty();
         return runs.stream()
                 .flatMap(run -> run.upgrade().stream())
                 .filter(UpgradeOutcome::aborted)
-                .map(UpgradeOutcome::description)
+                .map(upgrade -> upgrade.describe(world))
                 .findFirst();
     }
 
@@ -150,8 +150,7 @@ public record Headline(Tone tone, String label, String reason) {
         if (facts.isEmpty()) facts.add("no invariant was violated");
         if (worst(MetricId.LOST_WRITES, rows).filter(lost -> lost.high() == 0).isPresent())
             facts.add("no acknowledged write was lost");
-        String sentence = String.join(", and ", facts);
-        return Character.toUpperCase(sentence.charAt(0)) + sentence.substring(1);
+        return Words.capitalize(String.join(", and ", facts));
     }
 
     private static String describeCourse(List<RunSummary> runs) {

@@ -16,10 +16,7 @@ public final class MissedGoals {
                         LimitCheck.of(goal, Criteria.NONE, rows, rows.size()).outcome()
                                 == Outcome.VIOLATED)
                 .map(goal ->
-                        new Harm(
-                                Harm.Kind.OTHER,
-                                "the study's goal '%s' is missed".formatted(goal.text()),
-                                0))
+                        Harm.Kind.OTHER.of(0, goal.text()))
                 .toList();
     }
 }

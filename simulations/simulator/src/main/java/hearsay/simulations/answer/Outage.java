@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 /// @param nanos the longest time in which none of its clients could write
 /// @param isOngoing true if writes never resumed
 /// @param causes in the order of time; none if the history does not explain the outage
-/// @param shard its name in a sentence, such as `the group mymaster`
+/// @param shard the index of its initial master
 public record Outage(
-        int slot, long nanos, boolean isOngoing, List<LossCause> causes, String shard) {
+        int slot, long nanos, boolean isOngoing, List<LossCause> causes, int shard) {
 
     /// Minimum length of an outage. Shorter gaps count as slow replies.
     static final long MIN_OUTAGE_NANOS = 500_000_000;
@@ -40,18 +40,18 @@ public record Outage(
     }
 
     /// Returns the worst outage of each shard, worst first.
-    static List<Outage> of(ServiceHistory service, WorldPlan world) {
+    static List<Outage> of(ServiceHistory service) {
         List<Outage> longest = new ArrayList<>();
         for (List<RangeHistory> ranges : service.rangesByShard())
             ranges.stream()
-                    .flatMap(range -> allOf(range, world))
+                    .flatMap(Outage::allOf)
                     .max(BY_SEVERITY)
                     .ifPresent(longest::add);
         longest.sort(BY_SEVERITY.reversed());
         return longest;
     }
 
-    private static Stream<Outage> allOf(RangeHistory range, WorldPlan world) {
+    private static Stream<Outage> allOf(RangeHistory range) {
         return range.downtime().atLeast(MIN_OUTAGE_NANOS).stream()
                 .map(period ->
                         new Outage(
@@ -59,15 +59,14 @@ public record Outage(
                                 period.nanos(),
                                 period.isOngoing(),
                                 findCauses(range, period),
-                                nameOf(range, world)));
+                                range.owner()));
     }
 
-    private static String nameOf(RangeHistory range, WorldPlan world) {
-        if (world.isCluster()) return "the shard of slot " + range.slots().next(0);
-        return world.sentinelPlan().sentinels() > 0
-                ? "the group " + world.masterName(range.owner())
-                : "the service";
-    }
+    /// Returns a name such as `the group mymaster`.
+String describeShard(WorldPlan world) {
+if (world.isCluster()) return "the shard of slot " + slot;
+return world.sentinelPlan().sentinels() > 0 ? "the group " + world.masterName(shard) : "the service";
+}
 
     /// Where vacancies overlap, the time counts for the earlier one.
     private static List<LossCause> findCauses(RangeHistory range, Downtime.Period period) {

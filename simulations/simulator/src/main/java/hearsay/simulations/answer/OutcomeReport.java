@@ -1,4 +1,7 @@
 package hearsay.simulations.answer;
+import hearsay.simulations.world.WorldPlan;
+import java.util.stream.Stream;
+import hearsay.simulations.scenario.Scenario;
 
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
@@ -49,7 +52,12 @@ public final class OutcomeReport {
 
     private final List<String> sentences = new ArrayList<>();
 
-    private OutcomeReport(List<RunSummary> all, List<RunRow> allRows) {
+    private final Scenario scenario;
+private final WorldPlan world;
+
+private OutcomeReport(Scenario scenario, List<RunSummary> all, List<RunRow> allRows) {
+this.scenario = scenario;
+world = scenario.world();
         this.all = all;
         runs = all.stream().filter(run -> !run.verdict().hasGap()).toList();
         rows = allRows.stream().filter(row -> !row.hasGap()).toList();
@@ -61,8 +69,7 @@ public final class OutcomeReport {
     }
 
     /// Describes one or more runs of a scenario with different seeds.
-    public static Findings findings(List<RunSummary> runs, List<RunRow> rows) {
-        var report = new OutcomeReport(List.copyOf(runs), rows);
+    public static Findings findings(Scenario scenario, List<RunSummary> runs, List<RunRow> rows) { var report = new OutcomeReport(scenario,List.copyOf(runs), rows);
         return new Findings(
                 report.collect(report::reportServers),
                 report.collect(report::reportClients),
@@ -117,18 +124,23 @@ public final class OutcomeReport {
                 .ifPresent(run ->
                         addSentence(
                                 "The number of lost writes depends on the load: here "
-                                        + run.clientLoad()
+                                        + ClientLoad.describe(scenario.workloads(), run.blockedRate())
                                         + "."));
-        List<String> ideas = all.isEmpty() ? List.of() : Courses.worstOf(all).remedies();
+        List<String> ideas = all.isEmpty() ? List.of() : ideasOf(Courses.worstOf(all));
         if (!ideas.isEmpty())
             addSentence("Ideas that were not tried: " + String.join(", or ", ideas) + ".");
     }
 
-    private void reportAlarms() {
+    private List<String> ideasOf(RunSummary run) {
+return Stream.concat(run.alarms().stream().map(alarm -> AlarmText.of(alarm, world).remedy()), run.missedFailover().map(missed -> missed.remedy(world)).stream()).filter(idea -> !idea.isEmpty()).distinct().toList();
+}
+
+private void reportAlarms() {
         List<RunSummary> alarmedRuns = all.stream().filter(run -> !run.alarms().isEmpty()).toList();
         if (alarmedRuns.isEmpty()) return;
         RunSummary first = alarmedRuns.getFirst();
-        if (all.size() == 1) first.alarms().forEach(this::addSentence);
+        List<String> alarms = first.alarms().stream().map(alarm -> AlarmText.of(alarm, world).sentence()).toList();
+if (all.size() == 1) alarms.forEach(this::addSentence);
         else
             addSentence(
                     "%s of %s runs went wrong. With seed %s: %s"
@@ -136,7 +148,7 @@ public final class OutcomeReport {
                                     alarmedRuns.size(),
                                     all.size(),
                                     first.seed(),
-                                    String.join(" ", first.alarms())));
+                                    String.join(" ", alarms)));
     }
 
     /// Includes the runs with a gap, because a full node may be why no write was acknowledged.
@@ -213,8 +225,8 @@ public final class OutcomeReport {
         var outcomes = runs.stream().flatMap(run -> run.upgrade().stream()).toList();
         var aborted = outcomes.stream().filter(UpgradeOutcome::aborted).toList();
         if (!aborted.isEmpty())
-            addSentence(runCountPrefix(aborted.size()) + aborted.getFirst().description());
-        else if (!outcomes.isEmpty()) addSentence(outcomes.getFirst().description());
+            addSentence(runCountPrefix(aborted.size()) + aborted.getFirst().describe(world));
+        else if (!outcomes.isEmpty()) addSentence(outcomes.getFirst().describe(world));
     }
 
     /// An operation that was not completed has a warning instead.
@@ -232,8 +244,8 @@ public final class OutcomeReport {
         List<RunSummary> recovered = withOutage(0, false);
         if (recovered.isEmpty()) return;
         List<Outage> outages = recovered.stream().map(run -> run.outages().getFirst()).toList();
-        boolean isOneShard = outages.stream().map(Outage::shard).distinct().count() == 1;
-        String shard = isOneShard ? outages.getFirst().shard() : "one shard";
+        boolean isOneShard = outages.stream().map(outage -> world.isCluster() ? outage.slot() : outage.shard()).distinct().count() == 1;
+        String shard = isOneShard ? outages.getFirst().describeShard(world) : "one shard";
         boolean isExplained = outages.stream().noneMatch(outage -> outage.causes().isEmpty());
         boolean hasOneCause = outages.stream().map(Outage::causes).distinct().count() == 1;
         addSentence(
@@ -360,7 +372,7 @@ public final class OutcomeReport {
     private void reportMissedFailovers() {
         var missed = runs.stream().filter(run -> run.missedFailover().isPresent()).toList();
         if (missed.isEmpty()) return;
-        String reason = missed.getFirst().missedFailover().orElseThrow().reason();
+        String reason = missed.getFirst().missedFailover().orElseThrow().describe(world);
         addSentence(
                 runs.size() == 1
                         ? reason
@@ -375,16 +387,16 @@ public final class OutcomeReport {
     /// Reports one run: the first with a violation, or else the first with anything to report.
     private void reportConnections() {
         runs.stream()
-                .filter(run -> !run.connectionFindings().isEmpty())
+                .filter(run -> !run.connections().sentences().isEmpty())
                 .min(Comparator.comparing(run -> run.verdict().violated().isEmpty()))
                 .ifPresent(run -> {
-                    if (all.size() == 1) run.connectionFindings().forEach(this::addSentence);
+                    if (all.size() == 1) run.connections().sentences().forEach(this::addSentence);
                     else
                         addSentence(
                                 "With seed %s: %s"
                                         .formatted(
                                                 run.seed(),
-                                                String.join(" ", run.connectionFindings())));
+                                                String.join(" ", run.connections().sentences())));
                 });
     }
 
@@ -547,6 +559,6 @@ public final class OutcomeReport {
     }
 
     private void addSentence(String sentence) {
-        sentences.add(sentence.substring(0, 1).toUpperCase(Locale.ROOT) + sentence.substring(1));
+        sentences.add(Words.capitalize(sentence));
     }
 }

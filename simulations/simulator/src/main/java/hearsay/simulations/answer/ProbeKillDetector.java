@@ -1,4 +1,10 @@
 package hearsay.simulations.answer;
+import hearsay.simulations.timeline.Timeline;
+import hearsay.simulations.timeline.State;
+import hearsay.simulations.timeline.Span;
+import hearsay.simulations.scenario.RunResult;
+import java.util.Optional;
+import hearsay.simulations.answer.Alarm.Activity;
 
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.PlatformEvents;
@@ -16,165 +22,45 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Finds containers that the kubelet killed, and what they were doing then.
-final class ProbeKillDetector implements MechanismDetector {
+final class ProbeKillDetector {
+    private record Reason(Probe.Kind probe, Activity activity, Optional<Cause> stall) {}
 
-    private enum Situation {
-        LOADING_FROM_DISK,
-        LOADING_FROM_MASTER,
-        SYNCING,
-        FREEING,
-        STALLED,
-        PAUSED,
-        OTHER
-    }
+    private ProbeKillDetector() {}
 
-    /// @param stall the cause of a stall, or null
-    private record Reason(Probe.Kind probe, Situation situation, @Nullable Cause stall) {}
-
-    private final Platform platform;
-    private final NodeStatuses nodes;
-    private final Map<Reason, Map<String, Integer>> kills = new LinkedHashMap<>();
-
-    /// The nodes killed at the end of their grace period, with the nanoseconds that they had.
-    private final Map<String, Long> killedWhileSaving = new TreeMap<>();
-
-    private final Map<String, Long> killedOtherwise = new TreeMap<>();
-
-    ProbeKillDetector(Platform platform, NodeStatuses nodes) {
-        this.platform = platform;
-        this.nodes = nodes;
-    }
-
-    @Override
-    public void onEntry(EventLogEntry entry) {
-        var node = nodes.get(entry.source());
-        if (node == null) return;
-        if (entry.is(PlatformEvents.GRACE_PERIOD_OVER))
-            (node.stall == Cause.SAVE ? killedWhileSaving : killedOtherwise)
-                    .put(
-                            node.name,
-                            entry.detail(PlatformEvents.NANOS, Long.class)
-                                    .orElseThrow());
-        if (!entry.is(PlatformEvents.PROBE_KILL)) return;
-        var probe =
-                entry.has(PlatformEvents.PROBE, Probe.Kind.STARTUP.keyword())
-                        ? Probe.Kind.STARTUP
-                        : Probe.Kind.LIVENESS;
-        var stall = entry.text().contains("-BUSY") ? Cause.SCRIPT : node.stall;
-        kills.computeIfAbsent(
-                        new Reason(probe, situationOf(node, stall, entry.nanos()), stall),
-                        _ -> new TreeMap<>())
-                .merge(node.name, 1, Integer::sum);
-    }
-
-    private static Situation situationOf(
-            NodeStatuses.Status node, @Nullable Cause stall, long nanos) {
-        if (stall != null) return stall == Cause.FREE ? Situation.FREEING : Situation.STALLED;
-        if (node.isPaused) return Situation.PAUSED;
-        if (node.isLoadingAt(nanos))
-            return node.isSyncingAt(nanos)
-                    ? Situation.LOADING_FROM_MASTER
-                    : Situation.LOADING_FROM_DISK;
-        return node.isSyncingAt(nanos) ? Situation.SYNCING : Situation.OTHER;
-    }
-
-    @Override
-    public List<Mechanism> mechanisms() {
-        List<Mechanism> found = new ArrayList<>();
-        kills.forEach((reason, counts) -> found.add(describe(reason, counts)));
-        if (!killedWhileSaving.isEmpty()) {
-            String time =
-                    platform.data()
-                            .filter(data -> data.size() > 0)
-                            .map(data -> Durations.format(data.snapshotTime()))
-                            .orElse("the time to write all keys");
-            found.add(
-                    new Mechanism(
-                            Mechanism.Kind.GRACE_PERIOD_KILL,
-                            "%s while saving, which takes %s, so the snapshot on disk is the old one."
-                                    .formatted(gracePeriodKill(killedWhileSaving), time),
-                            "a grace period above " + time));
+    static List<Alarm> find(RunResult result) {
+        Timeline timeline = result.service().whole();
+        List<String> nodes = result.shards().nodes();
+        Map<Reason, Map<String, Integer>> kills = new LinkedHashMap<>();
+        for (var kill : timeline.all(State.ProbeKill.class))
+            if (nodes.contains(kill.subject()))
+                kills.computeIfAbsent(reasonOf(kill, timeline), _ -> new TreeMap<>()).merge(kill.subject(), 1, Integer::sum);
+        List<Alarm> found = new ArrayList<>();
+        kills.forEach((reason, counts) -> found.add(new Alarm.ProbeKills(reason.probe, reason.activity, reason.stall, counts)));
+        for (boolean isSaving : List.of(true, false)) {
+            Map<String, Long> killed = new TreeMap<>();
+            for (var kill : timeline.all(State.GracePeriodOver.class))
+                if (nodes.contains(kill.subject()) && stallAt(kill, timeline).equals(Optional.of(Cause.SAVE)) == isSaving)
+                    killed.put(kill.subject(), kill.state().nanos());
+            if (!killed.isEmpty()) found.add(new Alarm.GracePeriodKills(isSaving, killed));
         }
-        if (!killedOtherwise.isEmpty())
-            found.add(
-                    new Mechanism(
-                            Mechanism.Kind.GRACE_PERIOD_KILL,
-                            gracePeriodKill(killedOtherwise) + ".",
-                            "a longer grace period"));
         return found;
     }
 
-    private static String gracePeriodKill(Map<String, Long> killed) {
-        return "At the end of the grace period, the kubelet killed "
-                + Words.list(
-                        killed.entrySet().stream()
-                                .map(kill ->
-                                        kill.getKey()
-                                                + " after "
-                                                + Durations.formatNanos(kill.getValue()))
-                                .toList());
+    private static Reason reasonOf(Span<State.ProbeKill> kill, Timeline timeline) {
+        var probe = kill.state().probe().equals(Probe.Kind.STARTUP.keyword()) ? Probe.Kind.STARTUP : Probe.Kind.LIVENESS;
+        Optional<Cause> stall = kill.state().wasBusy() ? Optional.of(Cause.SCRIPT) : stallAt(kill, timeline);
+        Activity activity = stall.map(cause -> cause == Cause.FREE ? Activity.FREEING : Activity.STALLED).orElseGet(() -> activityOf(kill.subject(), kill.fromNanos(), timeline));
+        return new Reason(probe, activity, stall);
     }
 
-    private Mechanism describe(Reason reason, Map<String, Integer> counts) {
-        String victims =
-                Words.list(
-                        counts.entrySet().stream()
-                                .map(kill -> kill.getKey() + " " + Words.times(kill.getValue()))
-                                .toList());
-        String activity =
-                switch (reason.situation) {
-                    case LOADING_FROM_DISK -> "loading";
-                    case LOADING_FROM_MASTER -> "loading its master's snapshot";
-                    case SYNCING -> "receiving its master's snapshot";
-                    case STALLED -> "blocked by a " + reason.stall;
-                    case FREEING -> "freeing the old data for a full sync";
-                    case PAUSED -> "paused";
-                    case OTHER -> "";
-                };
-        String sentence = "The %s probe killed %s".formatted(reason.probe.keyword(), victims);
-        if (!activity.isEmpty())
-            sentence += (counts.size() == 1 ? " while it was " : " while they were ") + activity;
-        return new Mechanism(
-                Mechanism.Kind.PROBE_KILL, sentence + explanation(reason) + ".", remedy(reason));
+    private static Optional<Cause> stallAt(Span<?> kill, Timeline timeline) {
+        return timeline.at(kill.fromNanos(), kill.subject(), State.Stalled.class).map(State.Stalled::cause);
     }
 
-    private String explanation(Reason reason) {
-        boolean isLoading =
-                reason.situation == Situation.LOADING_FROM_DISK
-                        || reason.situation == Situation.LOADING_FROM_MASTER;
-        if (!isLoading || platform.data().isEmpty()) return "";
-        var data = platform.data().get();
-        var probe = probeOf(reason);
-        var allowed = probe.period().multipliedBy(probe.failures() - 1);
-        if (reason.situation == Situation.LOADING_FROM_DISK)
-            allowed = allowed.plus(probe.initialDelay());
-        if (data.loadTime().compareTo(allowed) <= 0) return "";
-        return ": %s take %s to load, and the probe allows %s"
-                .formatted(
-                        ByteSizes.format(data.size()),
-                        Durations.format(data.loadTime()),
-                        Durations.format(allowed));
-    }
-
-    private String remedy(Reason reason) {
-        String probe = "a " + reason.probe.keyword() + " probe that ";
-        return switch (reason.situation) {
-            case LOADING_FROM_DISK -> "a startup probe that outlasts the load";
-            case LOADING_FROM_MASTER -> probe + "accepts -LOADING";
-            case SYNCING -> probe + "does not depend on the link to the master";
-            case STALLED -> probe + "outlasts the longest " + reason.stall;
-            case FREEING -> "replica-lazy-flush yes";
-            case PAUSED -> probe + "outlasts the longest pause";
-            case OTHER ->
-                    switch (probeOf(reason).check()) {
-                        case CLUSTER_OK, SYNCED -> probe + "tests only whether the process answers";
-                        case TCP, RESPONDS, PING, PING_OR_LOADING -> "";
-                    };
-        };
-    }
-
-    private Probe probeOf(Reason reason) {
-        return Objects.requireNonNull(
-                platform.kubernetes().orElseThrow().probes().get(reason.probe));
+    private static Activity activityOf(String node, long nanos, Timeline timeline) {
+        if (timeline.isAt(nanos, node, State.Paused.class)) return Activity.PAUSED;
+        boolean isSyncing = timeline.isAt(nanos, node, State.Syncing.class);
+        if (timeline.isAt(nanos, node, State.Loading.class)) return isSyncing ? Activity.LOADING_FROM_MASTER : Activity.LOADING_FROM_DISK;
+        return isSyncing ? Activity.SYNCING : Activity.OTHER;
     }
 }

@@ -23,19 +23,18 @@ import java.util.stream.Stream;
 /// @param outages shard outages, worst first
 /// @param slowestWriteNanos latency of the slowest write
 /// @param failedOperations the failed requests, by their error
-/// @param connectionFindings sentences about client faults and managed failovers
+
 /// @param failoverMillis time until the first failed master was replaced, if it was
 /// @param acknowledgedWrites acknowledged writes that the final state can verify; empty if no
 ///   invariant counted them
 /// @param lost how many of those were lost
-/// @param clientLoad the client load that the losses depend on, as a sentence fragment
+/// @param blockedRate see [ClientLoad#findBlockedRate]
 /// @param missedFailover why no replica took over, if one should have
 /// @param staleMaster the stale master that acknowledged the lost writes, if there was one
 /// @param emptyRestarts masters that restarted empty before a replica took over
 /// @param hasEmptiedShard whether a master went on without any of the writes that it had
 ///   acknowledged
-/// @param remedies ideas that no run has tried, as sentence fragments
-/// @param alarms sentences about bad outcomes that no invariant forbids
+
 /// @param lacksFailover whether a lost master was never replaced
 /// @param evidence the evidence that the run has for its metrics
 /// @param firstUndone the first lost write that the scenario itself has sent, if there is one
@@ -46,19 +45,18 @@ public record RunSummary(
         List<Outage> outages,
         long slowestWriteNanos,
         FailedOperations failedOperations,
-        List<String> connectionFindings,
+        ConnectionFindings connections,
         OptionalDouble failoverMillis,
         OptionalDouble acknowledgedWrites,
         OptionalDouble lost,
-        String clientLoad,
+        OptionalDouble blockedRate,
         Optional<MissedFailover> missedFailover,
         Optional<StaleMaster> staleMaster,
         List<EmptyRestartDetector.EmptyRestart> emptyRestarts,
         boolean hasEmptiedShard,
-        List<String> remedies,
+        
         Verdict verdict,
-        List<String> alarms,
-        boolean lacksFailover,
+        List<Alarm> alarms, boolean lacksFailover,
         List<Evidence> evidence,
         MemoryFindings memory,
         Optional<RecoverySummary> recovery,
@@ -70,9 +68,9 @@ public record RunSummary(
     public RunSummary {
         guarantees = List.copyOf(guarantees);
         outages = List.copyOf(outages);
-        connectionFindings = List.copyOf(connectionFindings);
+        
         emptyRestarts = List.copyOf(emptyRestarts);
-        remedies = List.copyOf(remedies);
+        
         alarms = List.copyOf(alarms);
         evidence = List.copyOf(evidence);
         harms = List.copyOf(harms);
@@ -84,12 +82,7 @@ public record RunSummary(
         return verdict.hasAllowedFailure();
     }
 
-    /// Returns the sentence that best explains why the run went wrong, if it did.
-    public Optional<String> cause() {
-        if (lacksFailover && missedFailover.isPresent())
-            return missedFailover.map(MissedFailover::reason);
-        return alarms.stream().findFirst();
-    }
+    
 
     public Readings readings(List<Metric> metrics) {
         return new Readings(metrics, evidence, this::readUnreported);
@@ -103,11 +96,7 @@ public record RunSummary(
                 verdict.endsInOutage()
                         ? Math.max(
                                 1,
-                                outages.stream()
-                                        .filter(Outage::isOngoing)
-                                        .map(Outage::shard)
-                                        .distinct()
-                                        .count())
+                                outages.stream().filter(Outage::isOngoing).count())
                         : 0);
     }
 
@@ -140,25 +129,18 @@ public record RunSummary(
     }
 
     public static RunSummary of(RunResult result) {
-        List<Outage> outages = Outage.of(result.service(), result.scenario().world());
+        List<Outage> outages = Outage.of(result.service());
         OptionalDouble takeover = MetricId.FAILOVER.find(result.metrics());
         OptionalDouble lost = MetricId.LOST_WRITES.find(result.metrics());
-        var missedFailover = MissedFailover.of(result, outages);
+        var missedFailover = MissedFailoverDetector.find(result, outages);
         var staleMaster = StaleMaster.of(result);
 
         List<EmptyRestartDetector.EmptyRestart> emptyRestarts = EmptyRestartDetector.of(result);
-        List<Mechanism> mechanisms = Mechanisms.of(result);
+        
         boolean isLossPending = EmptyRestartDetector.lostOnlyAtFinalHealing(result, emptyRestarts);
-        var connections = new ConnectionFindings(result);
-        List<String> ideas =
-                Stream.concat(
-                                mechanisms.stream().map(Mechanism::remedy),
-                                missedFailover.map(MissedFailover::remedy).stream())
-                        .filter(idea -> !idea.isEmpty())
-                        .distinct()
-                        .toList();
-        List<GuaranteeResult> guarantees = GuaranteeResult.of(result);
-        List<String> alarms = AlarmDetector.of(result, outages, mechanisms);
+        var connections = ConnectionFindings.of(result);
+List<GuaranteeResult> guarantees = GuaranteeResult.of(result);
+        List<Alarm> alarms = Alarms.of(result, outages);
         boolean hasProblems =
                 !alarms.isEmpty()
                         || MetricId.SHARDS_DOWN.find(result.metrics()).orElse(0) > 0
@@ -171,16 +153,16 @@ public record RunSummary(
                 outages,
                 result.service().slowestWriteNanos(),
                 FailedOperations.of(result.service(), result.scale()),
-                connections.sentences(),
+                connections,
                 takeover,
                 MetricId.ACKNOWLEDGED_WRITES.find(result.metrics()),
                 lost,
-                ClientLoad.of(result),
+                ClientLoad.findBlockedRate(result),
                 missedFailover,
                 staleMaster,
                 emptyRestarts,
                 EmptyRestartDetector.hasEmptiedShard(result),
-                ideas,
+                
                 Verdict.of(
                         result,
                         RunDoubts.of(result),
@@ -191,9 +173,9 @@ public record RunSummary(
                 Stream.of(Evidence.values()).filter(each -> has(result, each)).toList(),
                 MemoryFindings.of(result),
                 result.load().map(LoadReport::summary),
-                Harm.of(result.metrics(), isLossPending, mechanisms, guarantees),
+                Harm.of(result.metrics(), isLossPending, alarms, guarantees),
                 Course.of(result),
-                Suggestions.of(result, mechanisms, outages),
+                Suggestions.of(result, alarms, outages, connections),
                 result.history().otherWrites().flatMap(OtherWrites::firstOfOperator));
     }
 

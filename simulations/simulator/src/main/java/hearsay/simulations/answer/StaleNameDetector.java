@@ -1,4 +1,5 @@
 package hearsay.simulations.answer;
+import hearsay.simulations.timeline.State;
 
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.PlatformEvents;
@@ -18,7 +19,7 @@ import java.util.Optional;
 
 /// Finds the name whose outdated answer was served longest during an outage that it can explain.
 /// Names are stale after every change, which matters only if clients notice.
-final class StaleNameDetector implements MechanismDetector {
+final class StaleNameDetector  {
 
     /// A shorter time is lost in a failover or a pod's start.
     private static final long MIN_NANOS = 5_000_000_000L;
@@ -44,71 +45,32 @@ final class StaleNameDetector implements MechanismDetector {
         }
     }
 
-    private final DnsPlan dns;
-    private final Map<String, Period> current = new HashMap<>(); // never iterated
-    private final List<Period> periods = new ArrayList<>();
+    private StaleNameDetector() {}
 
-    private final List<RangeHistory> ranges;
-    private final Map<String, NodeStatuses.Status> nodesByName = new HashMap<>(); // never iterated
-
-    StaleNameDetector(WorldPlan world, ServiceHistory service, NodeStatuses nodes) {
-        dns = world.platform().dns();
-        ranges = service.ranges();
-        if (world.platform().kubernetes().isPresent())
-            for (var node : nodes.all())
-                nodesByName.put(world.podName(Integer.parseInt(node.name)), node);
-    }
-
-    @Override
-    public void onEntry(EventLogEntry entry) {
-        if (!entry.is(PlatformEvents.STALE_NAME)) return;
-        String name = entry.detail(PlatformEvents.NAME, String.class).orElseThrow();
-        var outage = findOutage(name, entry.nanos());
-        if (outage.isEmpty()) return;
+static Optional<Alarm> find(WorldPlan world, ServiceHistory service) {
+    Map<String, Period> current = new HashMap<>(); // never iterated
+    List<Period> periods = new ArrayList<>();
+    for (var answer : service.whole().all(State.StaleName.class)) {
+        String name = answer.state().name();
+        long nanos = answer.fromNanos();
+        var outage = findOutage(world, service, name, nanos);
+        if (outage.isEmpty()) continue;
         var last = current.get(name);
-        boolean continues = last != null && entry.nanos() - last.untilNanos <= MAX_GAP_NANOS;
-        var period =
-                new Period(
-                        name,
-                        NodeStatuses.causeOf(entry) == Cause.CLIENT_CACHE,
-                        last != null && continues ? last.fromNanos : entry.nanos(),
-                        entry.nanos(),
-                        outage.get());
-        current.put(name, period);
-        periods.add(period);
+        long fromNanos = last != null && nanos - last.untilNanos <= MAX_GAP_NANOS ? last.fromNanos : nanos;
+        periods.add(new Period(name, answer.state().cache() == Cause.CLIENT_CACHE, fromNanos, nanos, outage.get()));
+        current.put(name, periods.getLast());
     }
+    return periods.stream().filter(period -> period.explainsOutage() && period.nanos() >= MIN_NANOS).max(Comparator.comparingLong(Period::nanos))
+            .map(longest -> new Alarm.StaleName(longest.name, longest.isClientCache, longest.nanos()));
+}
 
-    /// A node's name concerns its own shard; that of a Sentinel or an endpoint concerns all.
-    private Optional<Downtime.Period> findOutage(String name, long nanos) {
-        var node = nodesByName.get(name);
-        return ranges.stream()
-                .filter(range -> node == null || range.owner() == node.shard)
-                .flatMap(range -> range.downtime().atLeast(MIN_NANOS).stream())
-                .filter(outage -> outage.fromNanos() <= nanos && nanos <= outage.untilNanos())
-                .findFirst();
-    }
-
-    @Override
-    public List<Mechanism> mechanisms() {
-        var longest =
-                periods.stream()
-                        .filter(Period::explainsOutage)
-                        .max(Comparator.comparingLong(Period::nanos))
-                        .orElse(null);
-        if (longest == null || longest.nanos() < MIN_NANOS) return List.of();
-        String cache = longest.isClientCache ? "clients cache" : "the resolver caches";
-        var ttl = longest.isClientCache ? dns.clientTtl() : dns.ttl();
-        return List.of(
-                new Mechanism(
-                        Mechanism.Kind.STALE_NAME,
-                        "The name %s had a new address, but lookups missed it for %s, because %s an answer for %s."
-                                .formatted(
-                                        longest.name,
-                                        Durations.formatNanos(longest.nanos()),
-                                        cache,
-                                        Durations.format(ttl)),
-                        longest.isClientCache
-                                ? "a shorter DNS cache in the clients"
-                                : "a shorter DNS TTL"));
-    }
+/// A node's name concerns its own shard; that of a Sentinel or an endpoint concerns all.
+private static Optional<Downtime.Period> findOutage(WorldPlan world, ServiceHistory service, String name, long nanos) {
+    Optional<Integer> shard = service.shards().nodes().stream()
+            .filter(node -> world.platform().kubernetes().isPresent() && world.podName(Integer.parseInt(node)).equals(name))
+            .findFirst().map(node -> service.shards().shardOf(node, nanos));
+    return service.ranges().stream().filter(range -> shard.isEmpty() || range.owner() == shard.get())
+            .flatMap(range -> range.downtime().atLeast(MIN_NANOS).stream())
+            .filter(outage -> outage.fromNanos() <= nanos && nanos <= outage.untilNanos()).findFirst();
+}
 }

@@ -1,4 +1,10 @@
 package hearsay.simulations.answer;
+import java.util.stream.Stream;
+import hearsay.simulations.workload.ConnectionOptions.OnReadOnly;
+import hearsay.simulations.check.Invariants;
+import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.workload.ConnectionOptions;
+import hearsay.node.proxy.OldConnections;
 
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.fault.Quantities;
@@ -30,43 +36,43 @@ final class Suggestions {
         world = result.scenario().world();
     }
 
-    static List<Suggestion> of(RunResult result, List<Mechanism> mechanisms, List<Outage> outages) {
+    static List<Suggestion> of(RunResult result, List<Alarm> alarms, List<Outage> outages, ConnectionFindings connections) {
         var all = new Suggestions(result);
         result.scenario().fix().ifPresent(fix -> all.found.add(new Suggestion(fix.settings(), "")));
-        mechanisms.forEach(mechanism -> all.suggestAgainst(mechanism.kind()));
+        alarms.forEach(all::suggestAgainst);
         all.suggestAgainstBacklog();
         if (MetricId.LOST_WRITES.find(result.metrics()).orElse(0) > 0) all.suggestAgainstLoss();
-        new ConnectionFindings(result).settingsToTry(outages).forEach(all::add);
-        all.suggestFasterFailover(mechanisms);
+        all.suggestForClients(outages, connections.oldConnections());
+all.suggestFasterFailover(alarms);
         return List.copyOf(all.found);
     }
 
-    private void suggestAgainst(Mechanism.Kind mechanism) {
-        switch (mechanism) {
-            case PROBE_KILL -> {
+    private void suggestAgainst(Alarm alarm) { switch (alarm) {
+case Alarm.NoRecovery _, Alarm.EmptiedShards _ -> {}
+            case Alarm.ProbeKills _ -> {
                 add(PODS + "liveness.check=responds");
                 add(PODS + "liveness.failures=30");
             }
-            case READY_TOO_EARLY -> add(PODS + "readiness.check=synced");
-            case GRACE_PERIOD_KILL ->
+            case Alarm.ReadyTooEarly _ -> add(PODS + "readiness.check=synced");
+            case Alarm.GracePeriodKills _ ->
                     world.platform()
                             .kubernetes()
                             .map(pods -> Quantities.of(pods.gracePeriod().multipliedBy(4)))
                             .ifPresent(period -> add(PODS + "grace-period=" + period));
-            case SHARD_EVICTED, MAJORITY_EVICTED, UNFINISHED ->
+            case Alarm.ShardEvicted _, Alarm.MajorityEvicted _, Alarm.UnfinishedRollout _ ->
                     add(PODS + "budget.max-unavailable=1", PODS + "budget.scope=all");
-            case STALE_ADDRESSES, ADDRESS_REUSED -> {
+            case Alarm.StaleAddresses _, Alarm.StrandedClients _, Alarm.AddressReused _ -> {
                 add(PODS + (world.isCluster() ? "post-start=meet" : "announce=hostname"));
                 add(PODS + "address=kept");
             }
-            case STALE_NAME -> add("world.dns.ttl=2s", "world.dns.client-ttl=0s");
-            case RETURNED_EMPTY -> add(PODS + "volume=kept");
-            case SYNC_LOOP -> {
+            case Alarm.StaleName _ -> add("world.dns.ttl=2s", "world.dns.client-ttl=0s");
+            case Alarm.ReturnedEmpty _ -> add(PODS + "volume=kept");
+            case Alarm.SyncLoop _ -> {
                 add("client-output-buffer-limit=replica 0 0 0");
                 add("repl-timeout=" + 5 * world.longestSeconds("repl-timeout", 60).toSeconds());
             }
-            case STALL_FAILOVER -> suggestTimeout(world.detectionTimeout().multipliedBy(8));
-            case OUT_OF_MEMORY ->
+            case Alarm.StallFailover _ -> suggestTimeout(world.detectionTimeout().multipliedBy(8));
+            case Alarm.OutOfMemory _ ->
                     world.memoryLimitOf(world.firstPort())
                             .ifPresent(limit -> add("world.memory=%smb".formatted(limit >> 19)));
         }
@@ -108,7 +114,24 @@ final class Suggestions {
                             .pricedBy("choose-min-replicas"));
     }
 
-    private void suggestFasterFailover(List<Mechanism> mechanisms) {
+    private void suggestForClients(List<Outage> outages, List<OldConnections> modes) {
+    List<ConnectionOptions> clients = Stream.concat(result.scenario().workloads().stream().map(Workload::connection), result.scenario().programs().stream().map(program -> program.connection())).toList();
+    boolean ranTwice = result.verdicts().stream().anyMatch(verdict -> verdict instanceof InvariantResult.Violated && List.of(Invariants.RUNS_ONCE, Invariants.NOTHING_TWICE).contains(verdict.invariant()));
+    if (ranTwice && clients.stream().anyMatch(ConnectionOptions::resend)) add("workloads.connection.resend=no");
+    if (outages.isEmpty()) return;
+    boolean isOngoing = outages.getFirst().isOngoing();
+    if (isOngoing && mayStayWithReplacedMaster(clients)) add("workloads.connection.refresh=5s");
+    if (isOngoing && modes.contains(OldConnections.READONLY) && clients.stream().anyMatch(client -> client.onReadOnly() == OnReadOnly.RETRY)) add("workloads.connection.on-readonly=reconnect");
+    if (modes.contains(OldConnections.SILENT) && clients.stream().anyMatch(client -> client.socketTimeout().isEmpty())) add("workloads.connection.socket-timeout=1s");
+}
+
+private boolean mayStayWithReplacedMaster(List<ConnectionOptions> clients) {
+    return world.managed().isEmpty() && !result.shards().failovers().isEmpty()
+            && result.load().filter(load -> load.summary().backlog().remains()).isEmpty()
+            && clients.stream().filter(ConnectionOptions::isShared).flatMap(client -> client.library().stream()).anyMatch(library -> library.refresh().isEmpty());
+}
+
+private void suggestFasterFailover(List<Alarm> alarms) {
         if (world.isStandalone() || world.managed().isPresent()) return;
         List<Failover> failovers = result.shards().failovers();
         if (result.shards().findMissedFailover().isPresent()) {
@@ -118,7 +141,7 @@ final class Suggestions {
         Duration timeout = world.detectionTimeout();
         // A master that stalls has its own remedy, and a shorter timeout would replace it sooner.
         boolean hasStalled =
-                mechanisms.stream().anyMatch(each -> each.kind() == Mechanism.Kind.STALL_FAILOVER);
+                alarms.stream().anyMatch(Alarm.StallFailover.class::isInstance);
         if (!hasStalled && failovers.stream().anyMatch(Failover::isNeedless))
             suggestTimeout(timeout.multipliedBy(4));
         if ((!hasStalled || !result.scenario().criteria().limits().isEmpty())

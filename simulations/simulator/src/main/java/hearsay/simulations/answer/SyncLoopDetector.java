@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 
 /// Finds a replica that is or was stuck in a full-sync loop, by counting the full syncs that its
 /// master caused by dropping it.
-final class SyncLoopDetector implements MechanismDetector {
+final class SyncLoopDetector  {
 
     /// One full sync is normal after a start, and another one after a fault.
     private static final int THRESHOLD = 3;
@@ -43,32 +43,20 @@ final class SyncLoopDetector implements MechanismDetector {
                         .orElse(Long.MAX_VALUE);
     }
 
-    @Override
-    public List<Mechanism> mechanisms() {
-        return replicas.stream()
-                .filter(this::isInLoop)
-                .max(Comparator.comparingInt(replica -> dropsOf(replica).size()))
-                .map(this::describe)
-                .stream()
-                .toList();
-    }
+    Optional<Alarm> find() {
+    List<Transfers> looping = replicas.stream().filter(this::isInLoop).toList();
+    return looping.stream().max(Comparator.comparingInt(replica -> dropsOf(replica).size()))
+            .map(worst -> new Alarm.SyncLoop(worst.node(), dropsOf(worst), hasRecovered(worst),
+                    looping.stream().filter(other -> other != worst).map(Transfers::node).toList(), outrunsLink()));
+}
 
-    /// Describes a drop that caused a full sync, if no replica loops.
-    Optional<String> describeSingleDrop() {
-        if (!mechanisms().isEmpty()) return Optional.empty();
-        return replicas.stream()
-                .filter(replica -> !dropsOf(replica).isEmpty())
-                .findFirst()
-                .map(replica ->
-                        "Replica %s needed a full sync: its master dropped it, because %s."
-                                .formatted(replica.node(), describe(dropsOf(replica).getLast())));
-    }
+/// Returns a drop that caused a full sync, if no replica loops.
+Optional<State.Dropped> findSingleDrop() {
+    return replicas.stream().filter(replica -> !dropsOf(replica).isEmpty()).findFirst().filter(_ -> find().isEmpty())
+            .map(replica -> new State.Dropped(replica.node(), dropsOf(replica).getLast()));
+}
 
-    private static String describe(State.Drop drop) {
-        return drop == State.Drop.BUFFER_OVERFLOW ? "its output buffer overflowed" : "it timed out";
-    }
-
-    private static List<State.Drop> dropsOf(Transfers replica) {
+private static List<State.Drop> dropsOf(Transfers replica) {
         return replica.fullSyncs().stream().flatMap(sync -> sync.cause().stream()).toList();
     }
 
@@ -81,50 +69,9 @@ final class SyncLoopDetector implements MechanismDetector {
         return replica.recoveredNanos() < loadEndNanos;
     }
 
-    private Mechanism describe(Transfers replica) {
-        List<State.Drop> drops = dropsOf(replica);
-        boolean isOverflow = drops.getLast() == State.Drop.BUFFER_OVERFLOW;
-
-        return new Mechanism(
-                Mechanism.Kind.SYNC_LOOP,
-                "Replica %s %s: its master dropped it %s times, %sbecause %s.%s"
-                        .formatted(
-                                replica.node(),
-                                hasRecovered(replica)
-                                        ? "was in a full-sync loop until a sync succeeded"
-                                        : "is in a full-sync loop",
-                                drops.size(),
-                                drops.stream().distinct().count() > 1 ? "most recently " : "",
-                                describe(drops.getLast()),
-                                describeOthers(replica)),
-                isOverflow ? describeBufferNeed() : "a higher repl-timeout");
-    }
-
-    private String describeOthers(Transfers worst) {
-        List<String> others =
-                replicas.stream()
-                        .filter(this::isInLoop)
-                        .map(Transfers::node)
-                        .filter(name -> !name.equals(worst.node()))
-                        .toList();
-        return others.isEmpty() ? "" : " %s looped too.".formatted(Words.list(others));
-    }
-
-    private String describeBufferNeed() {
-        var data = world.platform().data().orElse(DataPlan.EMPTY);
-        if (data.writes() == 0) return "a higher client-output-buffer-limit replica";
-        if (outrunsLink(data.writes()))
-            return "a link that carries more than the %s of writes a second to each replica"
-                    .formatted(ByteSizes.format(data.writes()));
-        var time = FullSyncTime.of(world);
-        return "a hard and soft client-output-buffer-limit replica above %s, the writes during a sync of up to %s"
-                .formatted(
-                        ByteSizes.format(data.writes() * (time.toMillis() / 1e3)),
-                        Durations.format(time));
-    }
-
     /// The replicas share the bandwidth of their master, whereas a fault limits each path.
-    private boolean outrunsLink(double writes) {
+    private boolean outrunsLink() {
+double writes = world.platform().data().orElse(DataPlan.EMPTY).writes();
         long shared = world.hardware().bandwidth();
         return (shared > 0 && shared <= writes * Math.max(1, world.replicas()))
                 || run.injectedFaults().stream()

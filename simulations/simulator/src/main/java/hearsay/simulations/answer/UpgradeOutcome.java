@@ -1,4 +1,9 @@
 package hearsay.simulations.answer;
+import hearsay.simulations.world.WorldPlan;
+import hearsay.simulations.timeline.Timeline;
+import hearsay.simulations.timeline.StateKind;
+import hearsay.simulations.timeline.State;
+import hearsay.simulations.timeline.Span;
 import hearsay.simulations.serverlog.IncompatibleSnapshotMatcher;
 
 import hearsay.node.version.ServerVersion;
@@ -16,102 +21,58 @@ import java.util.TreeSet;
 
 /// The outcome of upgrading nodes to another version.
 ///
-/// @param description the outcome, as a sentence that starts in lower case
-/// @param aborted true if the upgraded nodes did not work with the others
-/// @param nanos its duration; 0 if it was aborted, and in the journals of 8fc7ff73a and earlier
-record UpgradeOutcome(String description, boolean aborted, long nanos) {
+/// @param count the nodes that run it at the end
+/// @param nanos its duration; 0 if it was stopped
+public record UpgradeOutcome(String version, int count, long nanos, Optional<Stop> stop) {
+
+    /// An upgraded node did not work with the others.
+    ///
+    /// @param line the reason in its log, or ""
+    public record Stop(String node, boolean hasStarted, String line, List<String> rolledBack) {}
 
     static Optional<UpgradeOutcome> of(RunResult result) {
-        var upgraded = new TreeSet<String>();
-        Map<String, String> reasons = new LinkedHashMap<>();
-        String version = "";
-        for (EventLogEntry entry : result.eventLog().entries()) {
-            if (entry.is(WorldEvent.UPGRADE)) {
-                upgraded.add(entry.source());
-                version = detail(entry, WorldEvent.VERSION);
-                reasons.clear();
-            } else if (entry.is(LogLine.TYPE)) {
-                IncompatibleSnapshotMatcher.find(entry.text())
-                        .ifPresent(reason -> reasons.putIfAbsent(entry.source(), reason));
-            } else if (entry.is(WorldEvent.UPGRADE_STOPS)) {
-                return Optional.of(abortedOutcome(result, entry, version, upgraded, reasons));
-            }
-        }
-        if (upgraded.isEmpty()
-                || !result.operations().stream().allMatch(OperationResult::isCompleted))
-            return Optional.empty();
-        String prefix = upgraded.size() == nodeCount(result) ? "all " : "";
-        String nodes = upgraded.size() == 1 ? " node runs" : " nodes run";
-        return Optional.of(
-                new UpgradeOutcome(
-                        prefix + upgraded.size() + nodes + " " + version + " now.",
-                        false,
-                        durationNanos(result.eventLog().entries())));
+        Timeline timeline = result.service().whole();
+        var stopped = timeline.all(State.UpgradeStopped.class).stream().findFirst();
+        long endNanos = stopped.map(Span::fromNanos).orElse(Span.OPEN);
+        var steps = timeline.all(State.Upgraded.class).stream().filter(step -> step.fromNanos() < endNanos).toList();
+        if (steps.isEmpty()) return Optional.empty();
+        String version = steps.getLast().state().version();
+        int count = (int) steps.stream().map(Span::subject).distinct().count();
+        if (stopped.isEmpty())
+            return Optional.of(new UpgradeOutcome(version, count, durationNanos(timeline), Optional.empty())).filter(_ -> result.operations().stream().allMatch(OperationResult::isCompleted));
+        String node = stopped.get().subject();
+        String line = timeline.all(node, State.SnapshotRefused.class).stream().filter(span -> span.beganIn(steps.getLast().fromNanos(), endNanos + 1)).findFirst().map(span -> span.state().line()).orElse("");
+        var stop = new Stop(node, !timeline.isAt(endNanos - 1, node, State.Down.class), line, stopped.get().state().rolledBack());
+        return Optional.of(new UpgradeOutcome(version, count - stop.rolledBack.size(), 0, Optional.of(stop)));
     }
 
     /// Measures from the first step until the last node is back, and in sync if it has a peer.
-    private static long durationNanos(List<EventLogEntry> entries) {
+    private static long durationNanos(Timeline timeline) {
         long startNanos = Long.MAX_VALUE;
         long endNanos = 0;
         boolean awaitsSync = false;
-        for (EventLogEntry entry : entries) {
-            boolean isStart = entry.is(WorldEvent.START) || entry.is(WorldEvent.RESTART);
-            boolean isSynced =
-                    entry.serverEvent() == ServerEvent.FULL_SYNC_LOADED
-                            || entry.serverEvent() == ServerEvent.PARTIAL_SYNC_ACCEPTED;
-            if (entry.is(WorldEvent.UPGRADE) || NodeStatuses.isExit(entry))
-                startNanos = Math.min(startNanos, entry.nanos());
+        for (Span<?> span : timeline.spans()) {
+            boolean isStart = span.kind() == StateKind.UP;
+            boolean isSynced = span.kind() == StateKind.FULLY_SYNCED || span.kind() == StateKind.PARTIALLY_SYNCED;
+            if (span.state() instanceof State.Upgraded || span.kind() == StateKind.DOWN) startNanos = Math.min(startNanos, span.fromNanos());
             if (isStart || (awaitsSync && isSynced)) {
-                endNanos = entry.nanos();
+                endNanos = span.fromNanos();
                 awaitsSync = isStart;
             }
         }
         return endNanos - startNanos;
     }
 
-    private static UpgradeOutcome abortedOutcome(
-            RunResult result,
-            EventLogEntry entry,
-            String version,
-            TreeSet<String> upgraded,
-            Map<String, String> reasons) {
-        String rolledBackText = detail(entry, WorldEvent.NODES);
-        List<String> rolledBack = List.of(rolledBackText.split(" "));
-        String reason = reasons.get(entry.source());
-        String log =
-                reason == null
-                        ? entry.source() + " " + entry.text().replaceFirst(":.*", "")
-                        : "%s logs \"%s\"".formatted(entry.source(), reason);
-        return new UpgradeOutcome(
-                "the upgrade to %s stops after %s of %s nodes, and %s %s back to %s: %s."
-                        .formatted(
-                                version,
-                                upgraded.size() - rolledBack.size(),
-                                nodeCount(result),
-                                String.join(", ", rolledBack),
-                                rolledBack.size() == 1 ? "goes" : "go",
-                                result.scenario()
-                                        .world()
-                                        .directives()
-                                        .getOrDefault(
-                                                "hearsay-version", ServerVersion.DEFAULT.id()),
-                                log),
-                true,
-                0);
+    boolean aborted() {
+        return stop.isPresent();
     }
 
-    private static int nodeCount(RunResult result) {
-        var world = result.scenario().world();
-        return world.observedNodes().isEmpty()
-                ? world.masters() * (1 + world.replicas())
-                : world.observedNodes().size();
-    }
-
-    private static String detail(EventLogEntry entry, String name) {
-        return entry.details().stream()
-                .filter(detail -> detail.name().equals(name))
-                .map(detail -> String.valueOf(detail.value()))
-                .findFirst()
-                .orElse("");
+    /// Returns a sentence that starts in lower case.
+    String describe(WorldPlan world) {
+        if (stop.isEmpty()) return "%s%s %s %s now.".formatted(count == world.nodeCount() ? "all " : "", Words.counted(count, "node"), count == 1 ? "runs" : "run", version);
+        Stop why = stop.get();
+        String problem = why.hasStarted ? "does not follow its master" : "does not start";
+        return "the upgrade to %s stops after %s of %s nodes, and %s %s back to %s: %s %s.".formatted(version, count, world.nodeCount(), String.join(", ", why.rolledBack), why.rolledBack.size() == 1 ? "goes" : "go",
+                world.directives().getOrDefault("hearsay-version", ServerVersion.DEFAULT.id()), why.node, why.line.isEmpty() ? problem : "logs \"" + why.line + "\"");
     }
 }

@@ -13,7 +13,11 @@ final class Words {
         return count <= TIMES.size() ? TIMES.get(count - 1) : count + " times";
     }
 
-    /// Returns `7000, 7001 and 7002`.
+    static String capitalize(String text) {
+return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+}
+
+/// Returns `7000, 7001 and 7002`.
     static String list(Collection<String> names) {
         List<String> all = List.copyOf(names);
         if (all.size() == 1) return all.getFirst();

@@ -1,4 +1,5 @@
 package hearsay.simulations.check;
+import hearsay.simulations.eventlog.EventLog;
 
 import hearsay.client.demonstration.Breach;
 import hearsay.client.demonstration.Disturbance;
@@ -28,9 +29,9 @@ public final class CauseFinder {
     private final Set<String> restarting = new HashSet<>(); // never iterated
     private final List<EventLogEntry> clientFaultHits = new ArrayList<>();
 
-    public static CauseFinder of(List<EventLogEntry> eventLog) {
+    public static CauseFinder of(EventLog eventLog) {
         var finder = new CauseFinder();
-        for (var entry : eventLog) finder.onLogEntry(entry);
+        for (var entry : eventLog.entries()) finder.onLogEntry(entry);
         return finder;
     }
 

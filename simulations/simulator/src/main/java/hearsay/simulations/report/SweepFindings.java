@@ -1,4 +1,6 @@
 package hearsay.simulations.report;
+import hearsay.simulations.answer.RunSummary;
+import hearsay.simulations.answer.AlarmText;
 
 import hearsay.node.config.Directive;
 import hearsay.node.config.Directives;
@@ -191,16 +193,17 @@ public record SweepFindings(Results results) {
         return point.runs().stream()
                 .filter(run -> MetricId.OOM_KILLS.find(run.metrics()).orElse(0) > 0)
                 .flatMap(run -> run.runSummary().stream())
-                .flatMap(summary -> summary.alarms().stream())
-                .findFirst();
+                .flatMap(summary -> summary.alarms().stream()).findFirst().map(alarm -> AlarmText.of(alarm, point.scenario().world()).sentence());
     }
 
     private static Optional<String> findCause(VariantResults point) {
         return point.runs().stream()
                 .flatMap(run -> run.runSummary().stream())
-                .flatMap(summary -> summary.cause().stream())
-                .findFirst();
-    }
+                .flatMap(summary -> causeOf(summary, point.scenario().world()).stream()).findFirst(); }
+
+private static Optional<String> causeOf(RunSummary run, WorldPlan world) {
+return run.missedFailover().filter(_ -> run.lacksFailover()).map(missed -> missed.describe(world)).or(() -> run.alarms().stream().findFirst().map(alarm -> AlarmText.of(alarm, world).sentence()));
+}
 
     private static List<String> problemsOf(Verdict run) {
         List<String> problems = new ArrayList<>();

@@ -2,8 +2,6 @@ package hearsay.simulations.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.answer.Mechanism;
-import hearsay.simulations.answer.Mechanisms;
 import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.report.AnswerText;

@@ -3,8 +3,6 @@ package hearsay.simulations.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.simulations.answer.Mechanism;
-import hearsay.simulations.answer.Mechanisms;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
