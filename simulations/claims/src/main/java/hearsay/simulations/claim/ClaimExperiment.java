@@ -1,4 +1,5 @@
 package hearsay.simulations.claim;
+import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.binary.ServerException;
@@ -139,7 +140,7 @@ final class ClaimExperiment {
         Variant variant =
                 Variant.of(scenario, SeedRange.of(startSeed, seedCount))
                         .simulatedBy(runSeed -> {
-                            RunResult run = ScenarioRun.of(scenario, runSeed);
+                            RunResult run = SeedRuns.of(scenario, runSeed);
                             if (runSeed == startSeed) recordFirstRun(run);
                             SeedResult result = SeedResult.of(run);
                             if (result.hasGap()) withGap.add(runSeed);

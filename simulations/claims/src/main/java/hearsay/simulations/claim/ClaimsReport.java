@@ -1,4 +1,5 @@
 package hearsay.simulations.claim;
+import hearsay.simulations.runner.SeedRuns;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -175,7 +176,7 @@ final class ClaimsReport {
         Scenario scenario = ClaimExperiment.buildScenario(outcome.claim(), simulated, List.of());
         var run =
                 new RunData(
-                        ScenarioRun.runRecorded(scenario, outcome.firstSeed()),
+                        SeedRuns.recorded(scenario, outcome.firstSeed()),
                         OutcomeFormatter.reproduceCommand(outcome));
         add("<figure class=\"run\">");
         if (!trial.name().isEmpty())

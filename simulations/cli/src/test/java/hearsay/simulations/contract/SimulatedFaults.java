@@ -1,4 +1,6 @@
 package hearsay.simulations.contract;
+import hearsay.simulations.scenario.RunPlan;
+import java.util.List;
 
 import hearsay.node.link.Links;
 import hearsay.simulations.fault.Fault;
@@ -33,10 +35,7 @@ abstract class SimulatedFaults extends FaultContract {
                                 ContractCluster.TOPOLOGY.timeout().toSeconds(),
                                 surroundings(keyword));
         var _ =
-                ScenarioRun.observe(
-                        withServers(ScenarioFile.read(text, "contract", new TreeMap<>())),
-                        1,
-                        world -> {
+                ScenarioRun.start(RunPlan.of(withServers(ScenarioFile.read(text, "contract", new TreeMap<>())).with(List.<String>of()), 1), run -> { var world = run.takeOver();
                             test.accept(new SimulatedCluster(world));
                             return true;
                         });

@@ -1,4 +1,5 @@
 package hearsay.simulations.evidence;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -145,7 +146,7 @@ class DocumentedOutputIT {
 
     @Test
     void documented_event_logs_match_failover_time_seed_7() throws IOException {
-        var result = ScenarioRun.runRecorded(ScenarioCatalogue.scenario("failover-time"), 7);
+        var result = SeedRuns.recorded(ScenarioCatalogue.scenario("failover-time"), 7);
         var eventLog =
                 new EventLogFormatter(result.eventLog())
                         .of(result.eventLog().entries(), entry -> !entry.is("log"));

@@ -34,11 +34,11 @@ record TextAgreement(Answer answer, Findings findings) {
     private static final String TIME = "([0-9.]+) (m?s)";
 
     void check() {
-        Matcher headline = HEADLINE.matcher(text());
+        Matcher headline = HEADLINE.matcher(answer.text());
         if (!headline.find()) {
-            headline = PLAIN_HEADLINE.matcher(text());
+            headline = PLAIN_HEADLINE.matcher(answer.text());
             if (answer.json().has("limits") || !headline.find()) {
-                findings.report("no headline", text());
+                findings.report("no headline", answer.text());
                 return;
             }
         }
@@ -51,7 +51,7 @@ record TextAgreement(Answer answer, Findings findings) {
             if (doubt.getString("level").equals("warning"))
                 require(
                         "warning in text and JSON",
-                        text().contains(doubt.getString("text"))
+                        answer.text().contains(doubt.getString("text"))
                                 && !headline.group(1).equals("PASSED"));
         checkLosses();
         // Of a run that has not done what was asked, only the harm is described.
@@ -78,7 +78,7 @@ record TextAgreement(Answer answer, Findings findings) {
         require(
                 "sync loop in headline and text",
                 headline.contains("into a full-sync loop")
-                        == text().contains(" in a full-sync loop"));
+                        == answer.text().contains(" in a full-sync loop"));
         require(
                 "kill in headline and JSON",
                 headline.contains("ran out of memory") == (count("oom kills") > 0));
@@ -90,9 +90,9 @@ record TextAgreement(Answer answer, Findings findings) {
         findings.requireEqual(
                 "losses in text and JSON",
                 count(LossRecount.LOST),
-                number("([0-9,]+) of [0-9,]+ acknowledged writes? w\\w+ lost", text()));
-        if (text().contains("Nothing that was acknowledged was lost.")
-                || text().contains("no acknowledged write was lost"))
+                number("([0-9,]+) of [0-9,]+ acknowledged writes? w\\w+ lost", answer.text()));
+        if (answer.text().contains("Nothing that was acknowledged was lost.")
+                || answer.text().contains("no acknowledged write was lost"))
             require(
                     "text denies a loss",
                     count(LossRecount.LOST) + count("shards that lost their declared data") == 0
@@ -101,11 +101,11 @@ record TextAgreement(Answer answer, Findings findings) {
 
     private void checkOutage() {
         boolean isEndless = answer.result().getBoolean("endsInOutage");
-        if (text().contains("has not recovered"))
+        if (answer.text().contains("has not recovered"))
             require("text invents an endless outage", isEndless);
         checkTime("outage", "[Tt]he longest outage is (?:at least )?" + TIME + "[,.]", false);
-        if (!HEADLINE.matcher(text()).find() && count("outage") >= 500)
-            require("headline omits the outage", text().contains("longest outage is "));
+        if (!HEADLINE.matcher(answer.text()).find() && count("outage") >= 500)
+            require("headline omits the outage", answer.text().contains("longest outage is "));
         if (!isEndless)
             checkTime(
                     "outage",
@@ -115,9 +115,9 @@ record TextAgreement(Answer answer, Findings findings) {
     }
 
     private void checkFailovers() {
-        boolean hasSentence = Pattern.compile("[Aa] replica takes over").matcher(text()).find();
+        boolean hasSentence = Pattern.compile("[Aa] replica takes over").matcher(answer.text()).find();
         boolean isInTimeline =
-                Pattern.compile("replaced \\d+ as master|became a master").matcher(text()).find();
+                Pattern.compile("replaced \\d+ as master|became a master").matcher(answer.text()).find();
         require(
                 "failover in text and JSON",
                 count("failovers") > 0 ? hasSentence || isInTimeline : !hasSentence);
@@ -127,22 +127,22 @@ record TextAgreement(Answer answer, Findings findings) {
             findings.requireEqual(
                     "failovers in text and JSON",
                     count("failovers"),
-                    number("The run has ([0-9,]+) failovers", text()));
+                    number("The run has ([0-9,]+) failovers", answer.text()));
     }
 
     private void checkRequests() {
-        double failed = number("([0-9,]+) of [0-9,]+ requests failed", text());
+        double failed = number("([0-9,]+) of [0-9,]+ requests failed", answer.text());
         require(
                 "failed requests in text and JSON",
                 failed >= count("refused operations") + count("operations without answer"));
         if (failed > 0)
             require(
                     "failed requests and availability",
-                    count("availability") < 100 && !text().contains("No request fails"));
+                    count("availability") < 100 && !answer.text().contains("No request fails"));
     }
 
     private void checkTime(String metric, String sentence, boolean isRequired) {
-        Matcher time = Pattern.compile(sentence).matcher(text());
+        Matcher time = Pattern.compile(sentence).matcher(answer.text());
         if (!time.find()) {
             require("text omits the " + metric, !isRequired);
             return;
@@ -159,11 +159,6 @@ record TextAgreement(Answer answer, Findings findings) {
         require(metric + " in text and JSON", Math.abs(millis - expected) <= (isSeconds ? 51 : 1));
     }
 
-    /// Returns the text about the first run.
-    private String text() {
-        return answer.text().replaceFirst("(?s)\nA second run with .*?\n\n", "\n\n");
-    }
-
     private double count(String metric) {
         return Double.isNaN(answer.figure(metric)) ? 0 : answer.figure(metric);
     }
@@ -178,7 +173,7 @@ record TextAgreement(Answer answer, Findings findings) {
         if (!holds)
             findings.report(
                     kind,
-                    text().lines()
+                    answer.text().lines()
                             .filter(line -> line.matches("[A-Z0-9].*"))
                             .collect(Collectors.joining(" ")));
     }

@@ -1,4 +1,5 @@
 package hearsay.simulations.generated;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.answer.TimelineText;
 import hearsay.simulations.timeline.Span;
 import hearsay.simulations.answer.Line;
@@ -72,9 +73,7 @@ class TimelineOracleIT {
             if (draft.has("like|places")) continue;
             try {
                 assertComplete(
-                        ScenarioRun.of(
-                                ScenarioFile.read(draft.toString(), "drawn.conf", new TreeMap<>()),
-                                seed));
+                        SeedRuns.of(ScenarioFile.read(draft.toString(), "drawn.conf", new TreeMap<>()), seed));
                 done++;
             } catch (InvalidScenarioException _) {
                 // The generator draws some invalid combinations.

@@ -1,4 +1,5 @@
 package hearsay.simulations.launch;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -53,8 +54,7 @@ class SweepIT {
     }
 
     private static RunResult run(String extraText) {
-        return ScenarioRun.of(
-                ScenarioFile.read(withDefaults(extraText), "test.conf", new TreeMap<>()), 1);
+        return SeedRuns.of(ScenarioFile.read(withDefaults(extraText), "test.conf", new TreeMap<>()), 1);
     }
 
     @ParameterizedTest

@@ -1,4 +1,5 @@
 package hearsay.simulations.launch;
+import hearsay.simulations.runner.SeedRuns;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -145,7 +146,7 @@ class TargetSyntaxIT {
         String value = target.contains(",") ? '"' + target + '"' : target;
         String text = "about = t, lasts = 1s, settles = 0s, faults = [{ at = 0s, pause = %s }]";
         var scenario = ScenarioFile.read(text.formatted(value), "t.conf", new TreeMap<>());
-        return ScenarioRun.of(scenario, 1).eventLog().entries().stream()
+        return SeedRuns.of(scenario, 1).eventLog().entries().stream()
                 .filter(entry -> entry.is(WorldEvent.PAUSE))
                 .map(entry -> Integer.parseInt(entry.source()) - scenario.world().firstPort())
                 .toList();

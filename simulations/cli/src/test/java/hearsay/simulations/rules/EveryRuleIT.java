@@ -1,4 +1,5 @@
 package hearsay.simulations.rules;
+import hearsay.simulations.scenario.RunPlan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -137,9 +138,6 @@ class EveryRuleIT {
                 workloads = [{ kind = counters, clients = 2, rate = 10, timeout = 100ms }]
                 """;
         var end = Duration.ofSeconds(text.startsWith(CLUSTER) ? 16 : 28);
-        return ScenarioRun.hashBefore(
-                ScenarioFile.read(head + text, "test.conf", new TreeMap<>(Map.of("rules", rules))),
-                1,
-                end);
+        return ScenarioRun.start(RunPlan.of(ScenarioFile.read(head + text, "test.conf", new TreeMap<>(Map.of("rules", rules))), 1), run -> run.hashBefore(end));
     }
 }

@@ -1,4 +1,5 @@
 package hearsay.simulations.benchmark;
+import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.console.Table;
@@ -79,6 +80,6 @@ final class RealServerBenchmark {
 
     private static double scenarioSpeed(Scenario scenario) {
         long startNanos = System.nanoTime();
-        return (double) ScenarioRun.of(scenario, 1).nanos() / (System.nanoTime() - startNanos);
+        return (double) SeedRuns.of(scenario, 1).nanos() / (System.nanoTime() - startNanos);
     }
 }

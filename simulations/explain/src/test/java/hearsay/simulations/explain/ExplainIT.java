@@ -1,4 +1,5 @@
 package hearsay.simulations.explain;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,7 +43,7 @@ class ExplainIT {
     void examples_have_their_stated_topology_and_outcome() {
         for (Example example : Example.ALL) {
             var scenario = ScenarioCatalogue.scenario(example.scenario());
-            var metrics = ScenarioRun.of(scenario, scenario.seed().orElse(1)).metrics();
+            var metrics = SeedRuns.of(scenario, scenario.seed().orElse(1)).metrics();
             assertThat(example)
                     .isEqualTo(
                             new Example(

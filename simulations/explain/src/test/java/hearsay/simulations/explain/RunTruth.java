@@ -1,4 +1,5 @@
 package hearsay.simulations.explain;
+import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.node.port.Log;
 import hearsay.simulations.belief.ProcessCondition;
@@ -71,8 +72,7 @@ record RunTruth(
 
     static RunTruth of(Scenario scenario, long seed, ServerProgram program) {
         RunResult run =
-                ScenarioRun.runRecorded(
-                        RealServers.apply(scenario, List.of(Optional.of(program))), seed);
+                SeedRuns.recorded(RealServers.apply(scenario, List.of(Optional.of(program))), seed);
         Map<String, List<String>> logs = new TreeMap<>();
         Map<String, List<Long>> times = new TreeMap<>();
         Map<String, String> ports = new TreeMap<>();

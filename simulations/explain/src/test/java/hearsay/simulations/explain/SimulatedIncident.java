@@ -1,4 +1,5 @@
 package hearsay.simulations.explain;
+import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.check.LostWrites;
@@ -85,7 +86,7 @@ record SimulatedIncident(
         String text = scenario(IncidentRecipe.of(seed), timeoutSeconds, random);
         var scenario = ScenarioFile.read(text, "incident.conf", new TreeMap<>()).with(List.of());
         RunResult result =
-                ScenarioRun.of(RealServers.apply(scenario, List.of(Optional.of(program))), seed);
+                SeedRuns.of(RealServers.apply(scenario, List.of(Optional.of(program))), seed);
         var logs = new TreeMap<String, List<String>>();
         result.eventLog()
                 .serverLogs()

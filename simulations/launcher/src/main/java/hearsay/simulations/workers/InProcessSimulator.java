@@ -1,4 +1,5 @@
 package hearsay.simulations.workers;
+import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.runner.Exploration.Probe;
@@ -27,7 +28,7 @@ public final class InProcessSimulator implements Simulator {
     public InProcessSimulator(CampaignSpec spec) {
         Scenario scenario = spec.toScenario();
         threads = WorldPool.maxParallelism(scenario, Math.min(spec.threads(), WorldPool.CORES));
-        runner = new LocalSeedRunner(seed -> ScenarioRun.of(scenario, seed));
+        runner = new LocalSeedRunner(seed -> SeedRuns.of(scenario, seed));
         servers = scenario.world().servers();
         pool = new WorldPool(threads);
     }

@@ -1,4 +1,6 @@
 package hearsay.simulations.hosts;
+import hearsay.simulations.runner.SeedRuns;
+import hearsay.simulations.kubernetes.Probe;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -311,7 +313,7 @@ class DistributedCampaignIT {
                     .createRunner(scenario, 1, false, bar)
                     .run(new SeedRange(1, 1), result -> hashes.add(result.hash()));
         }
-        assertThat(hashes).containsExactly(ScenarioRun.of(scenario, 1).hash());
+        assertThat(hashes).containsExactly(SeedRuns.of(scenario, 1).hash());
 
         var spec = CampaignSpec.of(scenario, 1);
         var other =

@@ -1,4 +1,5 @@
 package hearsay.simulations.review;
+import hearsay.simulations.runner.SeedRuns;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -75,7 +76,7 @@ class ReviewCommandIT {
         Scenario replay =
                 ScenarioCatalogue.find(
                         saved.resolve("machine-10.11.0.1-fails.conf").toString(), new TreeMap<>());
-        assertThat(OutcomeReport.of(ScenarioRun.of(replay, replay.seed().orElseThrow())))
+        assertThat(OutcomeReport.of(SeedRuns.of(replay, replay.seed().orElseThrow())))
                 .anyMatch(sentence -> sentence.startsWith("7004 replaced 7001"));
     }
 

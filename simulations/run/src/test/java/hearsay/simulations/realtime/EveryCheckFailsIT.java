@@ -1,4 +1,6 @@
 package hearsay.simulations.realtime;
+import hearsay.simulations.runner.SeedRuns;
+import hearsay.simulations.scenario.RunPlan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -84,8 +86,7 @@ class EveryCheckFailsIT {
                     if (PlantedViolations.isObservable(name, runtime, 1))
                         assertThat(
                                         Verdict.of(
-                                                        ScenarioRun.of(
-                                                                simulatedIn(runtime, scenario), 1))
+                                                        SeedRuns.of(simulatedIn(runtime, scenario), 1))
                                                 .violated())
                                 .contains(name);
                     else assertThat(launcher(runtime).findObstacles(scenario)).isNotEmpty();
@@ -123,7 +124,7 @@ class EveryCheckFailsIT {
             RunResult unaltered =
                     isReal
                             ? runReal(runtime, scenario, monitors)
-                            : ScenarioRun.monitoredBy(simulatedIn(runtime, scenario), 1, monitors);
+                            : ScenarioRun.start(RunPlan.of(simulatedIn(runtime, scenario), 1).monitoredBy(monitors), ScenarioRun::complete);
             monitors.results().forEach((name, result) -> actual.put(name, result.label()));
             for (var result : unaltered.verdicts())
                 if (result instanceof InvariantResult.Violated violated

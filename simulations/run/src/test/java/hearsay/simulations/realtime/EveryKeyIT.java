@@ -1,4 +1,5 @@
 package hearsay.simulations.realtime;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -195,7 +196,7 @@ class EveryKeyIT {
     }
 
     private static List<Object> observe(Scenario scenario, long seed) {
-        RunResult run = ScenarioRun.of(scenario, seed);
+        RunResult run = SeedRuns.of(scenario, seed);
         // The texts of real servers may name temporary files.
         var texts =
                 run.eventLog().entries().stream()

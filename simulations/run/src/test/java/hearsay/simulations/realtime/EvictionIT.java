@@ -1,4 +1,5 @@
 package hearsay.simulations.realtime;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,9 +47,7 @@ class EvictionIT {
     @Test
     void eviction_in_the_model_is_not_a_loss() {
         RunResult result =
-                ScenarioRun.of(
-                        cache("lasts = 4s, faults = [{ at = 3s, failover = master of slot 0 }]"),
-                        1);
+                SeedRuns.of(cache("lasts = 4s, faults = [{ at = 3s, failover = master of slot 0 }]"), 1);
         assertThat(Verdict.of(result).outcome()).isEqualTo(Outcome.PASSED);
         assertThat(Verdict.of(result).held())
                 .containsKeys("acknowledged-writes", "replicas-equal-master");
@@ -69,7 +68,7 @@ class EvictionIT {
                         { kind = transfers, keys = 5, rate = 50 }
                         { kind = streams, keys = 2, rate = 20 }
                         """);
-        RunResult result = ScenarioRun.of(scenario, 1);
+        RunResult result = SeedRuns.of(scenario, 1);
         assertThat(Verdict.of(result).failures()).isEmpty();
         assertThat(Verdict.of(result).notObservable()).containsKeys("linearizable", "sums-stay");
         assertThat(MetricId.LOST_WRITES.find(result.metrics())).hasValue(0);
@@ -77,7 +76,7 @@ class EvictionIT {
 
     @Test
     void loss_beside_eviction_is_a_violation_in_the_model() {
-        RunResult result = ScenarioRun.of(cache(ROLLBACK), 1);
+        RunResult result = SeedRuns.of(cache(ROLLBACK), 1);
         assertThat(result.history().evictions().count()).isPositive();
         assertThat(Verdict.of(result).violated()).contains("acknowledged-writes");
     }
@@ -129,7 +128,7 @@ class EvictionIT {
     @Test
     void answer_names_the_oom_error() {
         Scenario scenario = cache("4mb", "noeviction", "lasts = 4s", "");
-        for (RunResult result : List.of(ScenarioRun.of(scenario, 1), simulateOnRedis(scenario)))
+        for (RunResult result : List.of(SeedRuns.of(scenario, 1), simulateOnRedis(scenario)))
             assertThat(answer(result)).contains("got OOM").doesNotContain("evicted");
     }
 
@@ -158,7 +157,7 @@ class EvictionIT {
 
     private static RunResult simulateOnRedis(Scenario scenario) {
         var program = PreloadedProgram.find(ExternalTools.requireServer("redis-7.2").toString());
-        return ScenarioRun.of(RealServers.apply(scenario, List.of(Optional.of(program))), 1);
+        return SeedRuns.of(RealServers.apply(scenario, List.of(Optional.of(program))), 1);
     }
 
     private static String answer(RunResult result) {

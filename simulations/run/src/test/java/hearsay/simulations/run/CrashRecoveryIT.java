@@ -1,4 +1,5 @@
 package hearsay.simulations.run;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -75,7 +76,7 @@ class CrashRecoveryIT {
     @Test
     @ComputeOnly
     void cut_of_one_second_loses_the_writes_of_one_second_in_virtual_time() {
-        RunResult run = ScenarioRun.of(scenario(CUT_THEN_CRASH), 1);
+        RunResult run = SeedRuns.of(scenario(CUT_THEN_CRASH), 1);
 
         long cutNanos = nanosOf(WorldEvent.FAULT, run);
         // Less than the time between two writes.

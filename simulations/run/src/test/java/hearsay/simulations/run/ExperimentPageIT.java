@@ -1,4 +1,5 @@
 package hearsay.simulations.run;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -69,7 +70,7 @@ class ExperimentPageIT {
                 new Experiment(List.of(Variant.of(scenario, SeedRange.of(1, 20)))).run().first();
         List<RunResult> jvmResults =
                 LongStream.range(100, 112)
-                        .mapToObj(seed -> ScenarioRun.runRecorded(scenario, seed))
+                        .mapToObj(seed -> SeedRuns.recorded(scenario, seed))
                         .toList();
         var options = new ReportOptions();
         new CommandLine(options).parseArgs("--report", file.toString());

@@ -1,4 +1,6 @@
 package hearsay.simulations.search;
+import hearsay.simulations.scenario.RunProgress;
+import hearsay.simulations.scenario.RunPlan;
 
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
@@ -98,7 +100,7 @@ final class FindingWriter {
     }
 
     private static RunResult record(Scenario scenario, long seed) {
-        return ScenarioRun.runRecordedUntilEndlessTurn(scenario, seed, RESPONSIVENESS);
+        return ScenarioRun.start(RunPlan.of(scenario, seed).recorded(new RunProgress()), run -> run.completeOrViolate(RESPONSIVENESS));
     }
 
     /// Writes a run that ended without a verdict, and returns its folder.

@@ -1,4 +1,5 @@
 package hearsay.simulations.search;
+import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.runner.LocalSeedRunner;
@@ -38,7 +39,7 @@ record Symptom(String invariant, String text) {
 
     /// Runs a scenario with its seed. One that the simulator cannot run has no symptom.
     static Optional<Symptom> of(Scenario scenario) {
-        var runner = new LocalSeedRunner(seed -> ScenarioRun.of(scenario, seed));
+        var runner = new LocalSeedRunner(seed -> SeedRuns.of(scenario, seed));
         return of(runner.runSeed(scenario.seed().orElseThrow()).failedVerdicts());
     }
 

@@ -1,4 +1,5 @@
 package hearsay.simulations.search;
+import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.search.Searches.execute;
 import static hearsay.simulations.search.Searches.search;
@@ -125,7 +126,7 @@ class ModelSearchIT {
                 ScenarioFile.read(text, "forgotten.conf", new TreeMap<>())
                         .with(List.of("members-agree"));
 
-        assertThat(ScenarioRun.of(scenario, 1).verdicts())
+        assertThat(SeedRuns.of(scenario, 1).verdicts())
                 .isNotEmpty()
                 .noneMatch(InvariantResult::isFailure);
     }
@@ -151,7 +152,7 @@ class ModelSearchIT {
                 ScenarioFile.read(text, "silent.conf", new TreeMap<>())
                         .with(List.of("members-agree", "replicas-equal-master"));
 
-        assertThat(ScenarioRun.of(scenario, 889905).verdicts())
+        assertThat(SeedRuns.of(scenario, 889905).verdicts())
                 .hasSize(2)
                 .noneMatch(InvariantResult::isFailure);
     }
@@ -175,7 +176,7 @@ class ModelSearchIT {
                 ScenarioFile.read(text, "unanswered.conf", new TreeMap<>())
                         .with(List.of("members-agree"));
 
-        var result = ScenarioRun.of(scenario, 1);
+        var result = SeedRuns.of(scenario, 1);
 
         assertThat(result.eventLog().entries())
                 .anyMatch(entry -> entry.text().endsWith("SOFT: closed without a reply"));
@@ -202,7 +203,7 @@ class ModelSearchIT {
                         new Step(StepKind.MOVE_SOME_SLOTS, 1400, "", 7000, 7001, 500, 2),
                         new Step(StepKind.RESTORE, 3000, "", 7000, 7001, 500, 0));
 
-        assertThat(ScenarioRun.of(new Trial(exact, steps, 1).toScenario(), 1).verdicts())
+        assertThat(SeedRuns.of(new Trial(exact, steps, 1).toScenario(), 1).verdicts())
                 .noneMatch(InvariantResult::isFailure);
     }
 
@@ -215,7 +216,7 @@ class ModelSearchIT {
         assertThat(scenario.invariants())
                 .contains("acknowledged-writes")
                 .doesNotContain("epochs-differ");
-        assertThat(ScenarioRun.of(scenario, 1).history().of("counter:0"))
+        assertThat(SeedRuns.of(scenario, 1).history().of("counter:0"))
                 .filteredOn(Operation::isOk)
                 .extracting(Operation::node)
                 .contains("7001", "7000");
@@ -247,7 +248,7 @@ class ModelSearchIT {
         Trial chain = chainAfterDualChannelSync();
         var trial = new Trial(chain.setting().withDirectives(List.of()), chain.steps(), 1);
 
-        assertThat(ScenarioRun.of(trial.toScenario(), 1).verdicts())
+        assertThat(SeedRuns.of(trial.toScenario(), 1).verdicts())
                 .noneMatch(InvariantResult::isFailure)
                 .contains(new InvariantResult.Satisfied(Invariants.EQUAL_REPLICAS, 2));
     }
@@ -301,7 +302,7 @@ class ModelSearchIT {
                 new Trial.Additions(
                         Map.of(), List.of("{ at = 2s, send = 7000, command = FLUSHALL }"));
         Scenario scenario = new Trial(setting, List.of(hold, move), 1).toScenario();
-        var result = ScenarioRun.of(scenario, 1);
+        var result = SeedRuns.of(scenario, 1);
 
         assertThat(result.verdicts()).noneMatch(InvariantResult::isFailure);
         assertThat(result.injectedFaults()).hasSize(2);
@@ -317,7 +318,7 @@ class ModelSearchIT {
         var powerCut = new Step(StepKind.POWER_CUT, 1000, "auth-req", 7000, 7001, 500, 1);
         var scenario = new Trial(THREE_SHARDS, List.of(force, powerCut), 1).toScenario();
 
-        assertThat(ScenarioRun.of(scenario, 1).eventLog().entries())
+        assertThat(SeedRuns.of(scenario, 1).eventLog().entries())
                 .filteredOn(entry -> entry.type().matches("asks-for-votes|power-cut|votes|elected"))
                 .extracting(entry -> entry.source() + " " + entry.type())
                 .startsWith("7003 asks-for-votes", "7003 power-cut")
@@ -409,7 +410,7 @@ class ModelSearchIT {
     @Test
     void neither_a_failure_nor_the_seed_of_an_old_agent_counts_as_a_trial() {
         Scenario scenario = new Trial(THREE_SHARDS, List.of(), 17).toScenario();
-        var oldAgent = new LocalSeedRunner(seed -> ScenarioRun.of(scenario, seed));
+        var oldAgent = new LocalSeedRunner(seed -> SeedRuns.of(scenario, seed));
 
         assertThat(
                         List.of(
@@ -554,6 +555,6 @@ class ModelSearchIT {
 
     private static Optional<Symptom> symptomOf(Step... steps) {
         Scenario scenario = new Trial(THREE_SHARDS, Stream.of(steps).toList(), 1).toScenario();
-        return Symptom.of(ScenarioRun.of(scenario, 1).verdicts());
+        return Symptom.of(SeedRuns.of(scenario, 1).verdicts());
     }
 }

@@ -1,4 +1,5 @@
 package hearsay.simulations.search;
+import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.search.Searches.search;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -68,7 +69,7 @@ class SearchIT {
         assertThat(List.of(onModel, onBinary(onModel, server)))
                 .allSatisfy(scenario ->
                         assertThat(
-                                        Symptom.of(ScenarioRun.of(scenario, 1).verdicts())
+                                        Symptom.of(SeedRuns.of(scenario, 1).verdicts())
                                                 .orElseThrow()
                                                 .toString())
                                 .startsWith("votes-suffice: N was promoted with the votes []"));
@@ -130,7 +131,7 @@ class SearchIT {
         assertThat(List.of(onModel, onBinary(onModel, "redis-7.2")))
                 .allSatisfy(scenario -> {
                     var violation =
-                            Symptom.violationIn(ScenarioRun.of(scenario, 1).verdicts())
+                            Symptom.violationIn(SeedRuns.of(scenario, 1).verdicts())
                                     .orElseThrow();
                     assertThat(violation.text()).endsWith("in one shard");
                     assertThat(Duration.ofNanos(violation.nanos()))
@@ -182,7 +183,7 @@ class SearchIT {
                 """;
         Scenario scenario = ScenarioFile.read(text, "votes.conf", new TreeMap<>());
 
-        RunResult result = ScenarioRun.of(onBinary(scenario, "valkey-9.1"), 1);
+        RunResult result = SeedRuns.of(onBinary(scenario, "valkey-9.1"), 1);
 
         assertThat(result.eventLog().serverLogs().get("7001"))
                 .containsPattern("Failover auth granted .* for epoch 8");

@@ -38,7 +38,7 @@ final class Suggestions {
 
     static List<Suggestion> of(RunResult result, List<Alarm> alarms, List<Outage> outages, ConnectionFindings connections) {
         var all = new Suggestions(result);
-        result.scenario().fix().ifPresent(fix -> all.found.add(new Suggestion(fix.settings(), "")));
+        
         alarms.forEach(all::suggestAgainst);
         all.suggestAgainstBacklog();
         if (MetricId.LOST_WRITES.find(result.metrics()).orElse(0) > 0) all.suggestAgainstLoss();

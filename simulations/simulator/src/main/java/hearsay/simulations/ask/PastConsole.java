@@ -1,4 +1,5 @@
 package hearsay.simulations.ask;
+import hearsay.simulations.scenario.RunPlan;
 
 import hearsay.client.connection.Reply;
 import hearsay.node.command.Commands;
@@ -58,11 +59,7 @@ public final class PastConsole implements CommandConsole.Sender {
             Scenario scenario, long seed, Duration moment, Optional<String> node, String line) {
         List<byte[]> command = CommandConsole.parse(line);
         Route route =
-                ScenarioRun.interrupt(
-                        scenario,
-                        seed,
-                        moment,
-                        (world, testbed) -> {
+                ScenarioRun.start(RunPlan.of(scenario, seed), run -> run.interrupt(moment, (world, testbed) -> {
                             var ports = world.processes().stream().map(Host::port).toList();
                             var console =
                                     new CommandConsole(
@@ -70,7 +67,7 @@ public final class PastConsole implements CommandConsole.Sender {
                                             world.plan().isCluster(),
                                             new PastConsole(world, testbed.openForViews()));
                             return console.run(line, node.orElseGet(() -> firstRunning(world)));
-                        });
+                        }));
         Step last = route.steps().getLast();
         boolean isAccepted =
                 last.reply().filter(reply -> !(reply instanceof Reply.Failure)).isPresent();

@@ -1,4 +1,7 @@
 package hearsay.simulations.branch;
+import hearsay.simulations.runner.SeedRuns;
+import hearsay.simulations.scenario.RunProgress;
+import hearsay.simulations.scenario.RunPlan;
 
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.fault.ScheduledFault;
@@ -38,9 +41,9 @@ public record Branch(RunResult original, RunResult changed, Duration at, long ha
         Scenario changed = scenario(scenario, seed, at, faults);
         var runs =
                 ResultPair.of(
-                        () -> ScenarioRun.runWithCheckpoint(scenario, seed, at),
-                        () -> ScenarioRun.runWithCheckpoint(changed, seed, at));
-        ScenarioRun.CheckpointedResult originalRun = runs.first();
+                        () -> runWithCheckpoint(scenario, seed, at),
+                        () -> runWithCheckpoint(changed, seed, at));
+        Checkpointed originalRun = runs.first();
         return of(originalRun.result(), originalRun.hashBefore(), runs.second(), at);
     }
 
@@ -54,15 +57,25 @@ public record Branch(RunResult original, RunResult changed, Duration at, long ha
         Scenario changed = scenario(scenario, seed, at, faults);
         var runs =
                 ResultPair.of(
-                        () -> ScenarioRun.hashBefore(scenario, seed, at),
-                        () -> ScenarioRun.runWithCheckpoint(changed, seed, at));
+                        () -> hashBefore(scenario, seed, at),
+                        () -> runWithCheckpoint(changed, seed, at));
         return of(original, runs.first(), runs.second(), at);
     }
 
-    private static Branch of(
-            RunResult original,
-            long hashBefore,
-            ScenarioRun.CheckpointedResult changed,
+    private record Checkpointed(RunResult result, long hashBefore) {}
+
+private static Checkpointed runWithCheckpoint(Scenario scenario, long seed, Duration at) {
+    List<Long> hashes = new ArrayList<>();
+    RunResult result = SeedRuns.of(RunPlan.of(scenario, seed).recorded(new RunProgress()), run -> run.setCheckpoint(at, hashes::add));
+    return new Checkpointed(result, hashes.isEmpty() ? hashBefore(scenario, seed, at) : hashes.getFirst());
+}
+
+private static long hashBefore(Scenario scenario, long seed, Duration at) {
+    return ScenarioRun.start(RunPlan.of(scenario, seed), run -> run.hashBefore(at));
+}
+
+private static Branch of(RunResult original, long hashBefore,
+            Checkpointed changed,
             Duration at) {
         if (hashBefore != changed.hashBefore())
             throw new IllegalStateException(

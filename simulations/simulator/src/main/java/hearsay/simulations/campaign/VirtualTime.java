@@ -1,4 +1,5 @@
 package hearsay.simulations.campaign;
+import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.OutcomeReport;
@@ -76,7 +77,7 @@ public final class VirtualTime {
         Variant variant =
                 Variant.of(parsed, SeedRange.of(1, seeds))
                         .simulatedBy(seed -> {
-                            RunResult run = ScenarioRun.of(parsed.withoutCriteria(), seed);
+                            RunResult run = SeedRuns.of(parsed.withoutCriteria(), seed);
                             SeedResult summary = SeedResult.of(run);
                             findFailure(run, summary.verdict().outcome(), assertion)
                                     .ifPresent(failure -> failures.put(seed, failure));

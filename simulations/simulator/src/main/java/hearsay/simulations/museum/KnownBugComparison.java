@@ -1,4 +1,5 @@
 package hearsay.simulations.museum;
+import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.eventlog.EventLogEntry;
@@ -21,9 +22,9 @@ public record KnownBugComparison(KnownBug knownBug, RunResult before, RunResult 
     /// @param now the scenario under the new rule
     public static long findSeed(KnownBug knownBug, Scenario before, Scenario now) {
         for (long seed = 1; seed <= MAX_SEEDS; seed++) {
-            RunResult old = ScenarioRun.of(before, seed);
+            RunResult old = SeedRuns.of(before, seed);
             if (knownBug.symptom().judge(old) == Judgement.HOLDS
-                    && new KnownBugComparison(knownBug, old, ScenarioRun.of(now, seed))
+                    && new KnownBugComparison(knownBug, old, SeedRuns.of(now, seed))
                             .reproducesBug()) return seed;
         }
         return 1;

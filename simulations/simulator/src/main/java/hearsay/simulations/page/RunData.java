@@ -79,10 +79,7 @@ public final class RunData implements PageData {
         additions = newAdditions;
     }
 
-    /// Adds the answer of the run with the scenario's fix.
-    public void addSecondRun(List<String> sentences) {
-        extraMembers.put("secondRun", pods.replacePorts(sentences));
-    }
+    
 
     /// Returns the result of the run that the page shows.
     public RunResult result() {

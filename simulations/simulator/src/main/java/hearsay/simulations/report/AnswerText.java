@@ -34,7 +34,7 @@ public final class AnswerText {
     private int screenLines = SCREEN_LINES;
     private boolean countsInvariants;
     private String evidence = "";
-    private List<String> remedy = List.of();
+    
 
     public AnswerText(Answer answer, boolean showsAll) {
         this.answer = answer;
@@ -70,11 +70,7 @@ public final class AnswerText {
         return this;
     }
 
-    /// Sets the sentences about a remedy that was tried, which follow the advice.
-    public AnswerText remedy(List<String> sentences) {
-        remedy = sentences;
-        return this;
-    }
+    
 
     public AnswerText secondRuns(SecondRuns runs) {
         answer = runs.addTo(answer);
@@ -144,15 +140,14 @@ public final class AnswerText {
     }
 
     private List<String> blocks(Terminal terminal, TimelineText timeline) {
-        List<String> findings = new ArrayList<>(answer.findings().main());
-        findings.addAll(remedy);
+        
         List<String> blocks = new ArrayList<>();
 
         blocks.add(formatTable(terminal));
         blocks.add(terminal.wrap(evidence));
         if (!timeline.isEmpty())
             blocks.add(terminal.wrap(answer.timelineHeading()) + wrap(timeline.format(), terminal));
-        blocks.add(wrap(findings, terminal));
+        blocks.add(wrap(answer.findings().main(), terminal));
         blocks.add(wrap(answer.warnings(), terminal));
         if (showsAll) blocks.add(wrap(answer.details(), terminal));
         tables.forEach(table -> blocks.add(table.format(terminal.columns())));

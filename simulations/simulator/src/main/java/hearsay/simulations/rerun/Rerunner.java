@@ -35,11 +35,8 @@ public record Rerunner(
     }
 
     /// Makes all second runs.
-    ///
-    /// @param triesRemedies false if the caller has run the scenario's own fix
-    public SecondRuns run(VariantResults first, boolean triesRemedies)
-            throws IOException, InterruptedException {
-        return advise(first, settle(first), triesRemedies);
+public SecondRuns run(VariantResults first) throws IOException, InterruptedException {
+return advise(first, settle(first));
     }
 
     /// Makes only the runs that can change the verdict.
@@ -48,17 +45,16 @@ public record Rerunner(
     }
 
     /// Adds the runs that only give advice.
-    public SecondRuns advise(VariantResults first, SecondRuns settled, boolean triesRemedies)
-            throws IOException, InterruptedException {
+    public SecondRuns advise(VariantResults first, SecondRuns settled) throws IOException, InterruptedException {
+List<Trial> fix = first.summaries().size() < first.runs().size() || budget.equals(OptionalInt.of(0)) ? List.of() : OwnFix.plan(first).stream().toList();
+SecondRuns made = settled.plus(runTrials(first, Map.of(), fix, budget.orElse(Integer.MAX_VALUE) - settled.cost()));
         // Real servers are too slow for guesses.
-        if (!canBeRepeated(first) || first.scenario().world().servers().hasRealServers())
-            return settled;
+        if (!canBeRepeated(first) || first.scenario().world().servers().hasRealServers()) return made;
         List<Trial> trials = new ArrayList<>(Assumptions.of(first));
         LongerRun.plan(first).ifPresent(trials::addFirst);
-        if (triesRemedies) trials.addAll(new Remedies(first).trials());
+        if (fix.isEmpty() || first.runs().size() > 1) trials.addAll(new Remedies(first).trials());
         int left =
-                budget.isPresent() ? budget.getAsInt() - settled.cost() : Budget.defaultFor(first);
-        return settled.plus(runTrials(first, Map.of(), trials, left));
+                budget.isPresent() ? budget.getAsInt() - made.cost() : Budget.defaultFor(first); return made.plus(runTrials(first, Map.of(), trials, left));
     }
 
     /// Settles the doubts at each point of a sweep that passes.
@@ -118,7 +114,7 @@ public record Rerunner(
         List<SecondRuns.Result> results = new ArrayList<>();
         for (Trial trial : wanted) {
             try {
-                scenarios.add(load(settings, trial));
+                scenarios.add(trial.purpose() == Trial.Purpose.FIX ? first.scenario().fix().orElseThrow().scenario() : load(settings, trial));
                 trials.add(trial);
             } catch (InvalidScenarioException refusal) {
                 // A remedy or a library need not fit this scenario, but a plausible number should.

@@ -24,8 +24,7 @@ record Trial(
     enum Purpose {
         LIBRARY,
         ASSUMPTION,
-        DURATION,
-        REMEDY;
+        DURATION, FIX, REMEDY;
 
         boolean settles() {
             return this == LIBRARY;

@@ -1,4 +1,5 @@
 package hearsay.simulations.runner;
+import hearsay.simulations.scenario.RunPlan;
 
 import hearsay.simulations.scenario.HeapExhaustedError;
 import hearsay.simulations.scenario.MemoryEstimate;
@@ -82,7 +83,7 @@ public final class Experiment {
             variants.add(
                     Variant.of(scenario, SeedRange.of(seed, 1))
                             .simulatedBy(_ -> {
-                                RunResult run = ScenarioRun.runRecorded(scenario, seed, own);
+                                RunResult run = SeedRuns.of(RunPlan.of(scenario, seed).recorded(own));
                                 recorded.put(index, run);
                                 return SeedResult.of(run);
                             }));

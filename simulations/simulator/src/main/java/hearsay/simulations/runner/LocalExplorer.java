@@ -46,7 +46,7 @@ public final class LocalExplorer implements Explorer {
         try {
             Scenario scenario = scenarioOf(probe, servers);
             return SeedResult.ofProbe(
-                    probe.number(), ScenarioRun.of(scenario, scenario.seed().orElseThrow()));
+                    probe.number(), SeedRuns.of(scenario, scenario.seed().orElseThrow()));
         } catch (RuntimeException | StackOverflowError | AssertionError e) {
             return LocalSeedRunner.failed(probe.number(), e);
         }

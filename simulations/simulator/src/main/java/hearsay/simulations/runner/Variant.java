@@ -28,7 +28,7 @@ public record Variant(
         scenario.schedule().requireOneCase();
         scenario.world().requireApplicableRules();
         Scenario judged = scenario.withCriteria(scenario.criteria().withRequestedStrictness());
-        var runner = new LocalSeedRunner(seed -> ScenarioRun.of(scenario, seed));
+        var runner = new LocalSeedRunner(seed -> SeedRuns.of(scenario, seed));
         return new Variant(Map.of(), judged, seeds, new Local(runner::runSeed));
     }
 
@@ -56,7 +56,7 @@ public record Variant(
 
     /// Repeats one of its simulated runs, with all that a page shows.
     public RunResult replay(long seed) {
-        return ScenarioRun.runRecorded(scenario.withoutCriteria(), seed);
+        return SeedRuns.recorded(scenario.withoutCriteria(), seed);
     }
 
     /// Returns the case of an `each` target that it tries; "" if the scenario has none.

@@ -30,7 +30,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// Watches a run with a capacity, and gives the [RecoveryJudge] the times of its load and faults.
-final class RecoveryWatch {
+public final class RecoveryWatch {
     /// With two detection timeouts, the time after which a failover is no longer expected.
     private static final long ELECTION_NANOS = 2_000_000_000;
 
@@ -51,7 +51,7 @@ final class RecoveryWatch {
     }
 
     /// A user's own code is not run again, because it may have effects outside the world.
-    static boolean needsReruns(Scenario scenario) {
+    public static boolean needsReruns(Scenario scenario) {
         return scenario.world().hasCapacity()
                 && clientsOf(scenario) == Clients.INDEPENDENT
                 && scenario.programs().isEmpty();

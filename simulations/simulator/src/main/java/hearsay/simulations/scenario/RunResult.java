@@ -226,7 +226,7 @@ public record RunResult(
     }
 
     /// Returns a copy with other findings on the recovery, and with their metrics.
-    RunResult withRecovery(UnaryOperator<RecoverySummary> change) {
+    public RunResult withRecovery(UnaryOperator<RecoverySummary> change) {
         LoadReport old = load.orElseThrow();
         var report = new LoadReport(old.shards(), change.apply(old.summary()));
         List<Metric> replaced = LoadMetrics.of(old);

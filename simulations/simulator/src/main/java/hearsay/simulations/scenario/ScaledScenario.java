@@ -16,7 +16,7 @@ import java.util.TreeMap;
 ///
 /// Fewer clients are the exact way to scale, because each connection then carries its real load. If
 /// there are too few for that, each of them also sends less, and its bytes weigh more.
-record ScaledScenario(Scenario written, Scenario simulated, LoadScale scale) {
+public record ScaledScenario(Scenario written, Scenario simulated, LoadScale scale) {
 
     /// So many shared connections are kept, so that a partition can still divide them.
     private static final int MIN_CLIENTS = 10;
@@ -24,11 +24,11 @@ record ScaledScenario(Scenario written, Scenario simulated, LoadScale scale) {
     /// The bytes of a replicated write, apart from its value.
     private static final int WRITE_OVERHEAD_BYTES = 40;
 
-    static ScaledScenario of(Scenario scenario) {
+    public static ScaledScenario of(Scenario scenario) {
         return of(scenario, ScaleFactor.of(scenario));
     }
 
-    static ScaledScenario of(Scenario scenario, int factor) {
+    public static ScaledScenario of(Scenario scenario, int factor) {
         if (factor == 1) return new ScaledScenario(scenario, scenario, LoadScale.FULL);
         List<Workload> workloads = new ArrayList<>();
         Map<String, Weights> weights = new TreeMap<>();
@@ -73,7 +73,7 @@ record ScaledScenario(Scenario written, Scenario simulated, LoadScale scale) {
                 * (valueBytes + WRITE_OVERHEAD_BYTES);
     }
 
-    ScaledScenario withCapacityTimes(double factor) {
+    public ScaledScenario withCapacityTimes(double factor) {
         return new ScaledScenario(
                 written, simulated.withWorld(simulated.world().withCapacityTimes(factor)), scale);
     }
@@ -83,7 +83,7 @@ record ScaledScenario(Scenario written, Scenario simulated, LoadScale scale) {
     }
 
     /// Returns the equivalent of a scenario whose capacity and rates are so many times as high.
-    ScaledScenario enlarged(int factor) {
+    public ScaledScenario enlarged(int factor) {
         return new ScaledScenario(written, written, new LoadScale(1, Map.of(), 0, factor));
     }
 }

@@ -1,4 +1,6 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.recovery.Recovery;
+import java.util.function.LongConsumer;
 import hearsay.simulations.timeline.Timeline;
 
 import hearsay.client.demonstration.OneAtATime;
@@ -53,7 +55,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Runs a scenario with one seed.
+/// Makes one run of a scenario, with one seed.
 ///
 /// ```
 ///  boot  │ window           │ overtime     │ drain          │ settling       │ read-back
@@ -109,11 +111,11 @@ public final class ScenarioRun {
     private long checkpointNanos;
     private long settleStartNanos;
     private long stuckNanos = ShardHistory.OPEN;
-    private long hashBeforeCheckpoint;
+    private LongConsumer onCheckpoint = _ -> {};
     private BeliefLog beliefs = new BeliefLog();
     private @Nullable WorkerGroup workerGroup;
     private @Nullable Sandbox sandbox;
-    private RunProgress progress = new RunProgress();
+    private final RunProgress progress;
     private boolean isRecording;
     private boolean endsWithLoad;
     private @Nullable String stopReason;
@@ -122,11 +124,11 @@ public final class ScenarioRun {
     private @Nullable LockKeyRecorder lockKeyRecorder;
 
     /// Runs the world until all nodes are serving, then sets up clients, faults and checks.
-    private ScenarioRun(
-            ScaledScenario scaled, World world, long seed, RunMonitor.Factory monitors) {
-        this.seed = seed;
-        written = scaled.written();
-        scenario = scaled.simulated();
+    private ScenarioRun(RunPlan plan, World world) {
+seed = plan.seed();
+progress = plan.progress();
+written = plan.scenario().written();
+scenario = plan.scenario().simulated();
         this.world = world;
         runUntil(world, () -> WorldHealth.isReady(world));
         world.runToRandomPhase();
@@ -160,7 +162,7 @@ public final class ScenarioRun {
                         scenario.settleTime().toNanos(),
                         scenario.allFaults().map(ScheduledFault::fault).toList());
         monitor =
-                monitors.create(
+                plan.monitors().create(
                         context, scenario.monitoredInvariants(), world.plan().observations());
         monitor.attach(world);
         world.network().setTap(monitor.tap());
@@ -177,262 +179,17 @@ public final class ScenarioRun {
                 world.plan().hasCapacity()
                         ? Optional.of(new RecoveryWatch(scenario, world, nemesis))
                         : Optional.empty();
-    }
+if (plan.isRecorded()) startRecording();
+}
 
-    /// Runs a scenario to completion on the calling thread.
-    ///
-    /// @throws InvalidScenarioException if there is not enough memory for its world
-    public static RunResult of(Scenario scenario, long seed) {
-        return of(scenario, seed, ProcessBehavior.DEFAULT);
-    }
-
-    /// Runs a scenario with processes that deviate from Redis' rules, to test whether the
-    /// invariants detect it.
-    public static RunResult of(Scenario scenario, long seed, ProcessBehavior behavior) {
-        return run(scenario, seed, behavior, _ -> {}, new RunProgress());
-    }
-
-    /// Runs a scenario with another monitor.
-    public static RunResult monitoredBy(Scenario scenario, long seed, RunMonitor.Factory monitors) {
-        return withRun(
-                ScaledScenario.of(scenario),
-                seed,
-                ProcessBehavior.DEFAULT,
-                monitors,
-                run -> {
-                    run.execute();
-                    return run.result();
-                });
-    }
-
-    /// Runs a scenario while recording each node's view and, for diagrams, the messages through
-    /// which nodes reach decisions. Recording does not affect the run.
-    public static RunResult runRecorded(Scenario scenario, long seed) {
-        return runRecorded(scenario, seed, new RunProgress());
-    }
-
-    /// Records a run whose progress another thread can read.
-    public static RunResult runRecorded(Scenario scenario, long seed, RunProgress progress) {
-        return run(scenario, seed, ProcessBehavior.DEFAULT, ScenarioRun::startRecording, progress);
-    }
-
-    /// Records a run like [#runRecorded]. If a real server computes without end, the run stops
-    /// there, and its only verdict is a violation of `responsiveness`.
-    public static RunResult runRecordedUntilEndlessTurn(
-            Scenario scenario, long seed, Invariant responsiveness) {
-        return withRun(
-                scenario,
-                seed,
-                ProcessBehavior.DEFAULT,
-                run -> {
-                    run.startRecording();
-                    try {
-                        run.execute();
-                        return run.result();
-                    } catch (ServerException e) {
-                        String text = String.valueOf(e.getMessage());
-                        if (!e.isEndlessTurn()) throw e;
-                        var violation =
-                                new InvariantResult.Violated(
-                                        responsiveness,
-                                        text,
-                                        run.clock.nanos(run.world.nanos()),
-                                        "a real server");
-                        return run.result(new CheckResults(List.of(violation), List.of()));
-                    }
-                });
-    }
-
-    /// Starts the scenario and hands its world to `observer`, which advances the time itself. The
-    /// history is the same as in a full run, up to the point where the observer returns.
-    public static <T> T observe(Scenario scenario, long seed, Function<World, T> observer) {
-        return withRun(
-                scenario.with(List.<String>of()),
-                seed,
-                ProcessBehavior.DEFAULT,
-                run -> {
-                    run.begin();
-                    return observer.apply(run.world);
-                });
-    }
-
-    /// Runs a scenario through all its phases up to a moment, and hands its world to an action.
-    ///
-    /// @throws IllegalArgumentException if the run does not include that time
-    public static <T> T interrupt(
-            Scenario scenario,
-            long seed,
-            Duration moment,
-            BiFunction<World, SimulatedTestbed, T> action) {
-        return withRun(
-                scenario,
-                seed,
-                ProcessBehavior.DEFAULT,
-                run -> {
-                    long nanos = run.clock.toTimer(moment.toNanos());
-                    try {
-                        if (!moment.isNegative()) run.world.interruptAt(nanos);
-                        run.execute();
-                    } catch (InterruptedRunException _) {
-                        return action.apply(run.world, run.testbed);
-                    }
-                    if (!moment.isNegative() && nanos <= run.world.nanos()) {
-                        run.world.interruptAt(Long.MAX_VALUE);
-                        return action.apply(run.world, run.testbed);
-                    }
-                    throw new IllegalArgumentException(
-                            "%s is not within the run; with seed %s it lasts from 0 s to %s."
-                                    .formatted(
-                                            Durations.formatExactSeconds(moment),
-                                            seed,
-                                            Durations.formatExactSeconds(
-                                                    Duration.ofNanos(
-                                                            run.clock.nanos(run.world.nanos())))));
-                });
-    }
-
-    /// A recorded run with a checkpoint.
-    ///
-    /// @param hashBefore the hash of everything that happened before the checkpoint
-    public record CheckpointedResult(RunResult result, long hashBefore) {}
-
-    /// @param moment a time between the start and the end of the scenario
-    public static CheckpointedResult runWithCheckpoint(
-            Scenario scenario, long seed, Duration moment) {
-        var scaled = ScaledScenario.of(scenario);
-        Finished finished =
-                finish(
-                        scaled,
-                        seed,
-                        ProcessBehavior.DEFAULT,
-                        run -> {
-                            run.startRecording();
-                            run.checkpointNanos = run.clock.toTimer(moment.toNanos());
-                        });
-        RunResult result =
-                finished.rerunsOf(scaled, ProcessBehavior.DEFAULT, new RunProgress())
-                        .map(reruns -> finished.result.withRecovery(reruns::checkScale))
-                        .orElse(finished.result);
-        // A run that has ended early has not reached the checkpoint.
-        return new CheckpointedResult(
-                result,
-                finished.hashBefore != 0
-                        ? finished.hashBefore
-                        : hashBefore(scenario, seed, moment));
-    }
-
-    /// Runs only up to the given moment and returns the hash that a run with a checkpoint there
-    /// has.
-    public static long hashBefore(Scenario scenario, long seed, Duration moment) {
-        return withRun(
-                scenario,
-                seed,
-                ProcessBehavior.DEFAULT,
-                run -> {
-                    run.begin();
-                    return run.hashBefore(run.clock.toTimer(moment.toNanos()));
-                });
-    }
-
-    private static RunResult run(
-            Scenario scenario,
-            long seed,
-            ProcessBehavior behavior,
-            Consumer<ScenarioRun> setUp,
-            RunProgress progress) {
-        var scaled = ScaledScenario.of(scenario);
-        Finished finished =
-                finish(scaled, seed, behavior, setUp.andThen(run -> run.progress = progress));
-        return finished.rerunsOf(scaled, behavior, progress)
-                .map(reruns ->
-                        finished.result.withRecovery(
-                                found -> reruns.addOtherCapacities(reruns.checkScale(found))))
-                .orElse(finished.result);
-    }
-
-    /// The remains of a run whose world has been released, so that a rerun has its memory.
-    private record Finished(RunResult result, Optional<LoadReruns.Trial> trial, long hashBefore) {
-        Optional<LoadReruns> rerunsOf(
-                ScaledScenario scaled, ProcessBehavior behavior, RunProgress progress) {
-            return trial.filter(_ -> RecoveryWatch.needsReruns(scaled.written()))
-                    .map(first ->
-                            new LoadReruns(
-                                    scaled,
-                                    first,
-                                    other -> rerun(other, result.seed(), behavior, progress)));
-        }
-    }
-
-    private static Finished finish(
-            ScaledScenario scaled,
-            long seed,
-            ProcessBehavior behavior,
-            Consumer<ScenarioRun> setUp) {
-        return withRun(
-                scaled,
-                seed,
-                behavior,
-                InvariantMonitor::new,
-                run -> {
-                    setUp.accept(run);
-                    run.execute();
-                    RunResult result = run.result();
-                    return new Finished(
-                            result, result.load().map(run::trialOf), run.hashBeforeCheckpoint);
-                });
-    }
-
-    /// Runs only until the load ends.
-    static LoadReruns.Trial rerun(
-            ScaledScenario scaled, long seed, ProcessBehavior behavior, RunProgress progress) {
-        progress.onRerun();
-        return withRun(
-                scaled.withoutInvariants(),
-                seed,
-                behavior,
-                InvariantMonitor::new,
-                run -> {
-                    run.progress = progress;
-                    run.endsWithLoad = true;
-                    run.execute();
-                    run.workloadRunner.stop();
-                    return run.trialOf(run.loadReport().orElseThrow());
-                });
-    }
-
-    private LoadReruns.Trial trialOf(LoadReport load) {
-        return new LoadReruns.Trial(
-                load.summary().worst(),
-                ServiceHistory.shardsOf(world, nemesis).failovers().size(),
-                world.cameCloseToFailover()
-                        || world.longestRoundNanos() > world.plan().detectionTimeout().toNanos());
-    }
-
-    private Optional<LoadReport> loadReport() {
-        if (loadReport.isEmpty()) loadReport = recoveryWatch.map(watch -> watch.finish(history));
-        return loadReport;
-    }
-
-    /// Creates a run, applies an action to it, and releases its world.
-    private static <T> T withRun(
-            Scenario scenario,
-            long seed,
-            ProcessBehavior behavior,
-            Function<ScenarioRun, T> action) {
-        return withRun(ScaledScenario.of(scenario), seed, behavior, InvariantMonitor::new, action);
-    }
-
-    private static <T> T withRun(
-            ScaledScenario scenario,
-            long seed,
-            ProcessBehavior behavior,
-            RunMonitor.Factory monitors,
-            Function<ScenarioRun, T> action) {
-        var heap = new HeapWatch(scenario);
+/// Boots a world on the calling thread, hands the run to an action at time 0, and releases the world.
+///
+/// @throws InvalidScenarioException if there is not enough memory for the world
+public static <T> T start(RunPlan plan, Function<ScenarioRun, T> action) {
+var heap = new HeapWatch(plan.scenario());
         Supplier<T> simulation =
                 () -> {
-                    try (var world = createWorld(scenario, seed, behavior)) {
-                        var run = new ScenarioRun(scenario, world, seed, monitors);
+                    try (var world = createWorld(plan.scenario(), plan.seed(), plan.behavior())) { var run = new ScenarioRun(plan, world);
                         try {
                             T result = action.apply(run);
                             if (run.sandbox != null) run.sandbox.requireNoLostAssertion();
@@ -446,10 +203,86 @@ public final class ScenarioRun {
                         }
                     }
                 };
-        var sandboxes = scenario.written().sandboxes();
-        return heap.run(() ->
-                sandboxes.isPresent() ? sandboxes.get().supervise(simulation) : simulation.get());
+        var sandboxes = plan.scenario().written().sandboxes();
+return heap.run(() -> sandboxes.isPresent() ? sandboxes.get().supervise(simulation) : simulation.get());
+}
+
+/// Runs all phases.
+public RunResult complete() {
+    execute();
+    return result();
+}
+
+/// Runs all phases. If a real server computes without end, the run stops there, and its only verdict is a violation of `responsiveness`.
+public RunResult completeOrViolate(Invariant responsiveness) {
+    try {
+        return complete();
+    } catch (ServerException e) {
+        if (!e.isEndlessTurn()) throw e;
+        var violation = new InvariantResult.Violated(responsiveness, String.valueOf(e.getMessage()), clock.nanos(world.nanos()), "a real server");
+        return result(new CheckResults(List.of(violation), List.of()));
     }
+}
+
+/// Runs only until the load ends, in a world with a capacity.
+public LoadOutcome completeLoad() {
+    progress.onRerun();
+    endsWithLoad = true;
+    execute();
+    workloadRunner.stop();
+    return loadOutcome().orElseThrow();
+}
+
+/// Starts the clients and the faults, for a caller that advances the time itself. The history is the same as in a full run.
+public World takeOver() {
+    begin();
+    return world;
+}
+
+/// Runs through all phases up to a moment.
+///
+/// @throws IllegalArgumentException if the run does not include that time
+public <T> T interrupt(Duration moment, BiFunction<World, SimulatedTestbed, T> action) {
+    long nanos = clock.toTimer(moment.toNanos());
+    try {
+        if (!moment.isNegative()) world.interruptAt(nanos);
+        execute();
+    } catch (InterruptedRunException _) {
+        return action.apply(world, testbed);
+    }
+    if (moment.isNegative() || nanos > world.nanos())
+        throw new IllegalArgumentException("%s is not within the run; with seed %s it lasts from 0 s to %s.".formatted(Durations.formatExactSeconds(moment), seed, Durations.formatExactSeconds(Duration.ofNanos(clock.nanos(world.nanos())))));
+    world.interruptAt(Long.MAX_VALUE);
+    return action.apply(world, testbed);
+}
+
+/// Runs up to a moment of the window, and returns the hash of everything before it.
+public long hashBefore(Duration moment) {
+    begin();
+    return hashBefore(clock.toTimer(moment.toNanos()));
+}
+
+/// Passes on the [#hashBefore] a moment when the run reaches it. One that ends early does not.
+public void setCheckpoint(Duration moment, LongConsumer listener) {
+    checkpointNanos = clock.toTimer(moment.toNanos());
+    onCheckpoint = listener;
+}
+
+/// The end of a run's load.
+///
+/// @param hadLongRound whether a round of an event loop was long enough to cause a failover
+public record LoadOutcome(Recovery worst, int failovers, boolean hadLongRound) {}
+
+/// Returns empty in a world without a capacity.
+public Optional<LoadOutcome> loadOutcome() {
+    return loadReport().map(load -> new LoadOutcome(load.summary().worst(), ServiceHistory.shardsOf(world, nemesis).failovers().size(),
+            world.cameCloseToFailover() || world.longestRoundNanos() > world.plan().detectionTimeout().toNanos()));
+}
+
+private Optional<LoadReport> loadReport() {
+    if (loadReport.isEmpty()) loadReport = recoveryWatch.map(watch -> watch.finish(history));
+    return loadReport;
+}
 
     /// A question about overload is one about a running service, and not about all of its clients
     /// connecting at once.
@@ -737,7 +570,7 @@ public final class ScenarioRun {
 
     private void passCheckpoint(long untilNanos) {
         if (world.nanos() < checkpointNanos && checkpointNanos <= untilNanos)
-            hashBeforeCheckpoint = hashBefore(checkpointNanos);
+            onCheckpoint.accept(hashBefore(checkpointNanos));
     }
 
     private boolean isHealthy() {

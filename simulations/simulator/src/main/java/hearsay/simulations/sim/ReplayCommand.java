@@ -1,4 +1,5 @@
 package hearsay.simulations.sim;
+import hearsay.simulations.runner.SeedRuns;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
@@ -307,7 +308,7 @@ public final class ReplayCommand implements Callable<Integer> {
     private boolean verifyHash(
             Scenario scenario, long seed, RunResult result, @Nullable String recordedHash) {
         String expected =
-                recordedHash != null ? recordedHash : ScenarioRun.of(scenario, seed).hashText();
+                recordedHash != null ? recordedHash : SeedRuns.of(scenario, seed).hashText();
         boolean hashMatches = expected.equals(result.hashText());
         String reference = recordedHash != null ? "as recorded" : "the same in a second run";
         writer().printf(

@@ -1,4 +1,5 @@
 package hearsay.simulations.sim;
+import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.page.ManyRunsData;
 import hearsay.simulations.page.Page;
@@ -51,7 +52,7 @@ final class SeedsSite implements AutoCloseable {
         ScenarioSite site = sitesBySeed.get(seed);
         if (site == null) {
             var run =
-                    new RunData(ScenarioRun.runRecorded(scenario, seed), command.simCommand(seed));
+                    new RunData(SeedRuns.recorded(scenario, seed), command.simCommand(seed));
             site = new ScenarioSite(run, command, Optional.of(0));
             sitesBySeed.put(seed, site);
         }

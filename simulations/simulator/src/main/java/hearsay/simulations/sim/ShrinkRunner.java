@@ -1,4 +1,5 @@
 package hearsay.simulations.sim;
+import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
@@ -68,7 +69,7 @@ final class ShrinkRunner {
                 ScenarioFormatter.of(smallest));
         if (outputDirectory != null) {
             var directory = new OutputDirectory(outputDirectory.resolve("smallest"));
-            directory.write(ScenarioRun.runRecorded(smallest, result.seed()));
+            directory.write(SeedRuns.recorded(smallest, result.seed()));
             writer.printf(
                     Locale.ROOT,
                     "%nreplay: %s replay %s %s%n",
@@ -83,7 +84,7 @@ final class ShrinkRunner {
     /// A scenario that fails to run does not count as a violation.
     private static boolean violates(Scenario scenario, long seed, Invariant invariant) {
         try {
-            return ScenarioRun.of(scenario.with(List.of(invariant.name())), seed)
+            return SeedRuns.of(scenario.with(List.of(invariant.name())), seed)
                     .verdicts()
                     .stream()
                     .anyMatch(verdict ->

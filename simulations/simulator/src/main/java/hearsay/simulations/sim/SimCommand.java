@@ -1,4 +1,5 @@
 package hearsay.simulations.sim;
+import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
@@ -20,7 +21,6 @@ import hearsay.simulations.report.BranchFormatter;
 import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.report.OutputDirectory;
 import hearsay.simulations.report.ResultJson;
-import hearsay.simulations.report.SecondRun;
 import hearsay.simulations.report.ViolationFormatter;
 import hearsay.simulations.rerun.Rerunner;
 import hearsay.simulations.rerun.SecondRuns;
@@ -392,24 +392,16 @@ public final class SimCommand implements Callable<Integer> {
     private int runSeed(Scenario scenario, long seedValue)
             throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
-        List<Scenario> scenarios =
-                Stream.concat(Stream.of(scenario), scenario.fix().map(Fix::scenario).stream())
-                        .toList();
         List<RunResult> runs;
         try (var printer = new RunProgressPrinter(errors())) {
-            runs = Experiment.record(scenarios, seedValue, printer.progress());
+            runs = Experiment.record(List.of(scenario), seedValue, printer.progress());
         }
         long elapsedNanos = System.nanoTime() - startNanos;
         SecondRuns secondRuns =
-                runAgain(VariantResults.of(runs.subList(0, 1)), scenario.fix().isEmpty());
+                runAgain(VariantResults.of(runs));
         RunResult result = secondRuns.applyTo(runs.getFirst());
         AnswerText text = AnswerText.of(result, showAll).secondRuns(secondRuns);
-        Optional<SecondRun> second =
-                scenario.fix().map(fix -> new SecondRun(fix, result, runs.getLast()));
-        if (second.isPresent()) {
-            second.get().addTo(text, showAll);
-            JsonReport.put(writer(), "secondRun", ResultJson.of(second.get().result()));
-        }
+        
         if (!showAll) text.evidence(ViolationFormatter.formatBriefly(result));
         String speed =
                 ": %s of virtual time in %s"
@@ -445,7 +437,7 @@ public final class SimCommand implements Callable<Integer> {
         CommandLineBuilder command = options.commandLineBuilder(scenarioName);
         var page = new RunData(result, command.simCommand(seedValue));
         page.setAdditions(secondRuns::addTo);
-        second.ifPresent(run -> page.addSecondRun(run.summary()));
+        
         pageOptions.show(page, command, writer());
         return code;
     }
@@ -521,7 +513,7 @@ public final class SimCommand implements Callable<Integer> {
                                 runner(),
                                 Optional.ofNullable(outputDirectory),
                                 this::putJson,
-                                first -> runAgain(first, /* triesRemedies= */ true));
+                                this::runAgain);
         VariantResults results = campaign.results();
         if (!showAll)
             results.firstFailure()
@@ -536,9 +528,9 @@ public final class SimCommand implements Callable<Integer> {
         return results.verdict().exitCode();
     }
 
-    private SecondRuns runAgain(VariantResults first, boolean triesRemedies)
+    private SecondRuns runAgain(VariantResults first)
             throws IOException, InterruptedException {
-        SecondRuns runs = rerunner().run(first, triesRemedies);
+        SecondRuns runs = rerunner().run(first);
         JsonReport.putAll(writer(), runs.toJson().members());
         return runs;
     }
@@ -579,7 +571,7 @@ public final class SimCommand implements Callable<Integer> {
                 continue;
             }
             if (!showAll && outputDirectory == null && (shrunk || !shrink)) continue;
-            RunResult result = ScenarioRun.runRecorded(scenario, summary.seed());
+            RunResult result = SeedRuns.recorded(scenario, summary.seed());
             if (outputDirectory != null)
                 new OutputDirectory(outputDirectory).forSeed(summary.seed()).write(result);
             if (showAll)

@@ -1,4 +1,5 @@
 package hearsay.simulations.specification;
+import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.answer.Outcome;
@@ -73,7 +74,7 @@ public final class RuleRuns {
         if (unmet.isPresent())
             return new SeedResult(seed, List.of(), List.of(), 0, 0, Optional.empty());
         try {
-            RunResult plain = excuseUnusedRules(ScenarioRun.of(scenario, seed));
+            RunResult plain = excuseUnusedRules(SeedRuns.of(scenario, seed));
             RunResult run = server.doubt(server.label()).map(plain::withDoubt).orElse(plain);
             SeedResult summary = SeedResult.of(run);
             scenario.world().rules().map(summary::consultedRules).ifPresent(consultedRules::addAll);
@@ -99,7 +100,7 @@ public final class RuleRuns {
         RunEvidence first = firstEvidence;
         if (first != null && seed == seeds.from()) return first;
         try {
-            return RunEvidence.of(ScenarioRun.of(scenario, seed));
+            return RunEvidence.of(SeedRuns.of(scenario, seed));
         } catch (ServerException e) {
             return RunEvidence.of(e);
         }
@@ -164,7 +165,7 @@ public final class RuleRuns {
                         statusOf(verdict), worst.seed(), String.join("\n", lines), worst.diagram());
         if (!needsDiagram || worst.seed() == seeds.from()) return result;
         try {
-            return result.withDiagramOf(ScenarioRun.of(scenario, worst.seed()));
+            return result.withDiagramOf(SeedRuns.of(scenario, worst.seed()));
         } catch (ServerException _) {
             return result;
         }

@@ -7,15 +7,14 @@ import { make } from "hearsay/dom";
 /** @typedef {{ name: string, verdict: string, says: string, text?: string }} Invariant */
 
 /**
- * @param {{ overall: Answer, invariants?: Invariant[], secondRun?: string[] }} data
+ * @param {{ overall: Answer, invariants?: Invariant[] }} data
  * @param {Node | string} table replaces the table of limits on a page that has a richer one
  */
-export function answerOf({ overall, invariants = [], secondRun = [] }, table = limitsOf(overall)) {
+export function answerOf({ overall, invariants = [] }, table = limitsOf(overall)) {
   const warnings = make("div", { className: "warnings" }, ...paragraphs(overall.warnings));
   const violations = invariants.filter((invariant) => invariant.verdict === "violated" && invariant.name !== "steps").map((invariant) => `Violation of ${invariant.name}: ${(invariant.text ?? invariant.says).split("\n")[0]}`);
   const findings = make("div", { className: "findings" }, ...section("What happened", [...violations, ...overall.happened], timelineOf(overall)), ...section("What the clients saw", overall.clients));
-  const advice = make("div", { className: "advice" }, ...paragraphs([...overall.advice, ...secondRun.slice(0, 1)]));
-  warnings.append(...paragraphs(secondRun.slice(1).map((warning) => `In the second run: ${warning}`)));
+  const advice = make("div", { className: "advice" }, ...paragraphs(overall.advice));
   return make("div", { className: "overall" }, headline(overall, warnings), table, findings, advice, warnings);
 }
 

@@ -1,4 +1,5 @@
 package hearsay.simulations.answer;
+import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.rerun.AdviceFixture.advice;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -71,6 +72,6 @@ class CausesTest {
                 workloads = [{ kind = sets, reads = 0, rate = 20, retry.attempts = 1 }]
                 """
                         .formatted(world, faults);
-        return ScenarioRun.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
+        return SeedRuns.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
     }
 }

@@ -1,4 +1,5 @@
 package hearsay.simulations.answer;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -52,7 +53,7 @@ class DecisionsIT {
     }
 
     private static RunResult run(String text) {
-        return ScenarioRun.of(scenario(text, new TreeMap<>()), 1);
+        return SeedRuns.of(scenario(text, new TreeMap<>()), 1);
     }
 
     @ParameterizedTest
@@ -108,11 +109,9 @@ class DecisionsIT {
     @ValueSource(strings = {"yes", "no"})
     void upgrade_of_large_shards_never_has_two_nodes_down(String failsOver) {
         RunResult run =
-                ScenarioRun.of(
-                        ScenarioCatalogue.scenario(
+                SeedRuns.of(ScenarioCatalogue.scenario(
                                 "choose-upgrade",
-                                new TreeMap<>(Map.of("data", "20gb", "failover-first", failsOver))),
-                        1);
+                                new TreeMap<>(Map.of("data", "20gb", "failover-first", failsOver))), 1);
 
         Set<String> away = new TreeSet<>();
         int stopCount = 0;
@@ -139,8 +138,7 @@ class DecisionsIT {
             String version, String buffer) {
         var settings = Map.of("version", version, "buffer", buffer, "data", "1gb", "lasts", "100s");
         RunResult run =
-                ScenarioRun.of(
-                        ScenarioCatalogue.scenario("choose-memory", new TreeMap<>(settings)), 1);
+                SeedRuns.of(ScenarioCatalogue.scenario("choose-memory", new TreeMap<>(settings)), 1);
 
         assertThat(run.metrics())
                 .filteredOn(metric -> metric.id().equals(MetricId.UNFINISHED_FULL_SYNCS))

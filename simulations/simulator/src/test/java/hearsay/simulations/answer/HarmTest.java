@@ -13,8 +13,7 @@ class HarmTest {
     void size_of_a_loss_decides_its_rank(int lostCount, Kind first) {
         var harms =
                 Stream.of(
-                        new Harm(Kind.LOST_WRITES, "writes were lost", lostCount),
-                        new Harm(Kind.SYNC_LOOP, "a replica loops", 0));
+                        Kind.LOST_WRITES.of(lostCount, ""), Kind.SYNC_LOOP.of(0, ""));
 
         assertThat(Harm.worstOfEach(harms).getFirst().kind()).isEqualTo(first);
     }

@@ -1,4 +1,6 @@
 package hearsay.simulations.answer;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.rerun.AdviceFixture.advice;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -30,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("The summary answer of a run")
 @ComputeOnly
 class OutcomeReportIT {
+private static final Scenario CLUSTER = ScenarioCatalogue.scenario("kill-master");
 
     private static final long SECOND_NANOS = 1_000_000_000;
     private static final String CLIENTS_DESCRIPTION =
@@ -110,7 +113,7 @@ class OutcomeReportIT {
                                 lasts.equals("6s") ? "" : "{ at = 7s, crash = master of slot 0 }");
         var run =
                 RunSummary.of(
-                        ScenarioRun.of(QuickScenario.read(text, "flush.conf", new TreeMap<>()), 1));
+                        SeedRuns.of(QuickScenario.read(text, "flush.conf", new TreeMap<>()), 1));
 
         assertThat(run.firstUndone().isPresent()).isEqualTo(isUndone);
         if (isUndone)
@@ -134,7 +137,7 @@ class OutcomeReportIT {
         var sampled = MetricId.AVAILABILITY.of(Reading.between(100, 77, 100, "it is a sample"));
 
         assertThat(
-                        OutcomeReport.findings(List.of(run), List.of(run.toRow(List.of(sampled))))
+                        OutcomeReport.findings(CLUSTER, List.of(run), List.of(run.toRow(List.of(sampled))))
                                 .main())
                 .noneMatch(sentence -> sentence.contains("No request fails"));
     }
@@ -161,7 +164,7 @@ class OutcomeReportIT {
                         """,
                         "reset.conf",
                         new TreeMap<>());
-        var first = RunSummary.of(ScenarioRun.of(scenario, 1));
+        var first = RunSummary.of(SeedRuns.of(scenario, 1));
 
         assertThat(describe(List.of(first)).getFirst())
                 .matches("(\\d+) of \\d+ requests failed: \\1 got no reply.");
@@ -171,7 +174,7 @@ class OutcomeReportIT {
 
     @Test
     void kill_master_reports_the_failover_and_its_outage() {
-        RunResult result = ScenarioRun.of(ScenarioCatalogue.scenario("kill-master"), 7);
+        RunResult result = SeedRuns.of(ScenarioCatalogue.scenario("kill-master"), 7);
         RunSummary runSummary = RunSummary.of(result);
 
         assertThat(runSummary.outages().getFirst().slot()).isZero();
@@ -210,7 +213,7 @@ class OutcomeReportIT {
     void explains_missed_failover_without_master_majority() throws Exception {
         assertThat(summarizeWithFault("{ at = 3s, crash = \"7000, 7001\", for = 5s }"))
                 .contains(
-                        "No replica can take over: 2 of 3 masters are down, and only a majority of them can elect one.",
+                        "No replica takes over from 7000: 2 of 3 masters were down, and only a majority of them can elect one.",
                         "Ideas that were not tried: spreading the masters so that no single failure affects half of them.");
     }
 
@@ -351,7 +354,7 @@ class OutcomeReportIT {
     private static String answerTo(String keys) throws Exception {
         String text =
                 "about = x, lasts = 25s, workloads = [{ kind = counters, rate = 20 }]\n" + keys;
-        var result = ScenarioRun.of(QuickScenario.read(text, "it.conf", new TreeMap<>()), 1);
+        var result = SeedRuns.of(QuickScenario.read(text, "it.conf", new TreeMap<>()), 1);
         var answer = AdviceFixture.settled(result);
         return answer.headline().text()
                 + answer.sentences()
@@ -370,16 +373,16 @@ class OutcomeReportIT {
                 faults = [%s]
                 """
                         .formatted(fault);
-        return ScenarioRun.of(QuickScenario.read(text, "it.conf", new TreeMap<>()), 1);
+        return SeedRuns.of(QuickScenario.read(text, "it.conf", new TreeMap<>()), 1);
     }
 
     @Test
     void explains_denied_vote() throws Exception {
         var scenario = ScenarioCatalogue.find("museum/outdated-replica", new TreeMap<>());
-        assertThat(OutcomeReport.of(ScenarioRun.of(scenario, 1)))
+        assertThat(OutcomeReport.of(SeedRuns.of(scenario, 1)))
                 .anyMatch(line ->
                         line.matches(
-                                "No replica takes over: 700[12] refuses its vote to 7003: it knows only epoch 1 of slot 0, not 7."));
+                                "No replica takes over from 7000: 700[12] refused its vote to 7003: it knows only epoch 1 of slot 0, not 7."));
     }
 
     @Test
@@ -392,9 +395,9 @@ class OutcomeReportIT {
                 faults = [{ at = 3s, isolate = 7000, clients = both-sides, for = 8s }]
                 """;
         RunResult fewClients =
-                ScenarioRun.of(QuickScenario.read(text, "few.conf", clientSettings(30)), 1);
+                SeedRuns.of(QuickScenario.read(text, "few.conf", clientSettings(30)), 1);
         RunResult manyClients =
-                ScenarioRun.of(QuickScenario.read(text, "many.conf", clientSettings(600)), 1);
+                SeedRuns.of(QuickScenario.read(text, "many.conf", clientSettings(600)), 1);
         String warning = "more clients would lose more.";
 
         assertThat(lostWrites(fewClients)).isPositive().isLessThan(lostWrites(manyClients) / 4);
@@ -458,7 +461,7 @@ class OutcomeReportIT {
         var outage = Reading.between(5000, 3700, Double.POSITIVE_INFINITY, "the run ended");
         var row = run.toRow(List.of(MetricId.OUTAGE.of(outage)));
 
-        assertThat(OutcomeReport.findings(List.of(run), List.of(row)).main())
+        assertThat(OutcomeReport.findings(CLUSTER, List.of(run), List.of(row)).main())
                 .contains("Clients cannot write to the shard of slot 0 for at least 3.7 s.");
     }
 
@@ -468,7 +471,7 @@ class OutcomeReportIT {
     }
 
     private static List<String> describe(List<RunSummary> runs) {
-        return OutcomeReport.findings(runs, runs.stream().map(OutcomeReportIT::rowOf).toList())
+        return OutcomeReport.findings(CLUSTER, runs, runs.stream().map(OutcomeReportIT::rowOf).toList())
                 .main();
     }
 

@@ -1,4 +1,5 @@
 package hearsay.simulations.answer;
+import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.rerun.AdviceFixture.advice;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,8 +43,7 @@ class StudiesIT {
     @Test
     void master_that_returns_with_an_old_snapshot_is_advised_an_aof() {
         var run =
-                ScenarioRun.of(
-                        study("down-after", "down-after=5s", "restart=1s", "save=3600 1"), 1);
+                SeedRuns.of(study("down-after", "down-after=5s", "restart=1s", "save=3600 1"), 1);
 
         assertThat(advice(run)).containsPattern("What helps: .*appendonly=yes");
     }
@@ -173,7 +173,7 @@ class StudiesIT {
 
     @Test
     void goal_is_a_limit_which_many_shards_do_not_dilute() {
-        Verdict verdict = Verdict.of(ScenarioRun.of(study("min-replicas", "world.masters=6"), 1));
+        Verdict verdict = Verdict.of(SeedRuns.of(study("min-replicas", "world.masters=6"), 1));
 
         assertThat(verdict.limits())
                 .filteredOn(limit -> limit.outcome() == Outcome.VIOLATED)
@@ -208,7 +208,7 @@ class StudiesIT {
 
     @Test
     void run_without_a_fork_does_not_tell_the_memory_of_a_node() {
-        var run = ScenarioRun.of(study("memory", "world.replicas=0", "data=100mb"), 1);
+        var run = SeedRuns.of(study("memory", "world.replicas=0", "data=100mb"), 1);
 
         assertThat(Answer.of(run).sentences()).noneMatch(text -> text.contains("each node needs"));
     }
@@ -225,14 +225,12 @@ class StudiesIT {
                         String.join(
                                 "\n",
                                 Answer.of(
-                                                ScenarioRun.of(
-                                                        judged(
+                                                SeedRuns.of(judged(
                                                                 study(
                                                                         "node-timeout",
                                                                         "timeout=2s",
                                                                         "restart=8s"),
-                                                                "outage < 1m"),
-                                                        1))
+                                                                "outage < 1m"), 1))
                                         .sentences()))
                 .contains(
                         "PASSED WITH HARM",
@@ -242,7 +240,7 @@ class StudiesIT {
 
     @Test
     void stopped_upgrade_is_the_headline() {
-        var run = ScenarioRun.of(study("upgrade", "from=redis-7.4", "data=1mb"), 1);
+        var run = SeedRuns.of(study("upgrade", "from=redis-7.4", "data=1mb"), 1);
 
         assertThat(Answer.of(run).headline().text()).contains("RDB format version 12");
     }

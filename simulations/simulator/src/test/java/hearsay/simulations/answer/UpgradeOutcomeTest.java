@@ -1,4 +1,5 @@
 package hearsay.simulations.answer;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,7 +40,6 @@ class UpgradeOutcomeTest {
 
     private static List<String> summarize(Map<String, String> settings) {
         return OutcomeReport.of(
-                ScenarioRun.of(
-                        ScenarioCatalogue.scenario("rolling-upgrade", new TreeMap<>(settings)), 1));
+                SeedRuns.of(ScenarioCatalogue.scenario("rolling-upgrade", new TreeMap<>(settings)), 1));
     }
 }

@@ -1,4 +1,5 @@
 package hearsay.simulations.answer;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -99,7 +100,7 @@ class VerdictTest {
     @Test
     void counter_may_decrease_on_a_demoted_master_that_resyncs() {
         assertThat(
-                        Verdict.of(ScenarioRun.of(ScenarioCatalogue.scenario("managed-dns"), 5))
+                        Verdict.of(SeedRuns.of(ScenarioCatalogue.scenario("managed-dns"), 5))
                                 .failures())
                 .isEmpty();
     }
@@ -195,7 +196,7 @@ class VerdictTest {
     }
 
     private static RunResult run(String text) {
-        return ScenarioRun.of(read("about = test\n" + text), 1);
+        return SeedRuns.of(read("about = test\n" + text), 1);
     }
 
     private static Scenario read(String text) {

@@ -1,4 +1,5 @@
 package hearsay.simulations.ask;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,7 +19,7 @@ class RealPastConsoleIT {
     void real_server_answers_at_a_past_moment_and_has_its_traffic_recorded() {
         var program = PreloadedProgram.find(ExternalTools.requireServer("redis-7.2").toString());
         var scenario = RealServers.apply(PastConsoleTest.SCENARIO, List.of(Optional.of(program)));
-        var run = ScenarioRun.runRecorded(scenario, 1);
+        var run = SeedRuns.recorded(scenario, 1);
         var moment = Duration.ofMillis(1100);
 
         assertThat(

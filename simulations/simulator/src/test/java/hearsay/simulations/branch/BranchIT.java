@@ -1,4 +1,5 @@
 package hearsay.simulations.branch;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -47,7 +48,7 @@ class BranchIT {
                 .isEqualTo(entriesBefore(at, branch.original()));
         assertThat(entriesBefore(at, branch.changed())).hasSizeGreaterThan(10);
         assertThat(branch.changed().hash()).isNotEqualTo(branch.original().hash());
-        assertThat(branch.original().hash()).isEqualTo(ScenarioRun.of(KILL_MASTER, 7).hash());
+        assertThat(branch.original().hash()).isEqualTo(SeedRuns.of(KILL_MASTER, 7).hash());
         assertThat(branch.changed().eventLog().entries())
                 .filteredOn(entry -> entry.is("pause"))
                 .first()
@@ -66,7 +67,7 @@ class BranchIT {
         List<String> fault = List.of("pause = 7001, for = 4s");
         Duration at = Quantities.parseDuration("11s");
 
-        Branch branch = Branch.of(ScenarioRun.runRecorded(KILL_MASTER, 7), at, fault);
+        Branch branch = Branch.of(SeedRuns.recorded(KILL_MASTER, 7), at, fault);
 
         Branch repeated = Branch.of(KILL_MASTER, 7, at, fault);
         assertThat(branch.hashBefore()).isEqualTo(repeated.hashBefore());
@@ -89,7 +90,7 @@ class BranchIT {
                         ScenarioFormatter.of(branch.scenario()), "what-if.conf", new TreeMap<>());
 
         assertThat(repeated.seed()).hasValue(3);
-        assertThat(ScenarioRun.of(repeated, 3).hashText()).isEqualTo(branch.changed().hashText());
+        assertThat(SeedRuns.of(repeated, 3).hashText()).isEqualTo(branch.changed().hashText());
     }
 
     /// The scenario's only election is over after 16 s; a second one would require 7003 to fail

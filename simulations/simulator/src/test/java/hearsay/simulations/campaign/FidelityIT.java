@@ -1,4 +1,5 @@
 package hearsay.simulations.campaign;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.answer.TimelineText;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -111,7 +112,7 @@ class FidelityIT {
 
         for (var run :
                 List.of(
-                        ScenarioRun.of(scenario, 1),
+                        SeedRuns.of(scenario, 1),
                         run(scenario, ExternalTools.requireServer(version))))
             assertThat(timelineOf(run))
                     .containsPattern("after %s\\.\\d s: .*%s".formatted(seconds, error));
@@ -158,7 +159,7 @@ class FidelityIT {
                 """;
         for (var run :
                 List.of(
-                        ScenarioRun.of(read(text), 1),
+                        SeedRuns.of(read(text), 1),
                         run(read(text), ExternalTools.requireServer("valkey-9.1"))))
             assertThat(timelineOf(run)).contains("exited with an error").doesNotContain("{peer}");
     }
@@ -218,7 +219,7 @@ class FidelityIT {
         assertThat(
                         LongStream.rangeClosed(1, 20)
                                 .mapToObj(seed ->
-                                        ScenarioRun.of(read(text.formatted("valkey-9.1.0")), seed))
+                                        SeedRuns.of(read(text.formatted("valkey-9.1.0")), seed))
                                 .anyMatch(run -> MetricId.LOST_WRITES.require(run.metrics()) > 5))
                 .isTrue();
     }
@@ -345,11 +346,11 @@ class FidelityIT {
     }
 
     private static List<RunResult> onBoth(Scenario scenario) {
-        return List.of(ScenarioRun.of(scenario, 1), run(scenario, redis()));
+        return List.of(SeedRuns.of(scenario, 1), run(scenario, redis()));
     }
 
     private static RunResult run(Scenario scenario, Path server) {
-        return ScenarioRun.of(on(server, scenario), 1);
+        return SeedRuns.of(on(server, scenario), 1);
     }
 
     private static Scenario on(Path server, Scenario scenario) {

@@ -1,4 +1,5 @@
 package hearsay.simulations.campaign;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -73,10 +74,10 @@ class UserCodeIT {
         UserClasses.install(tempDir.toString());
         var scenario =
                 ScenarioCatalogue.find(tempDir.resolve("stock.conf").toString(), new TreeMap<>());
-        var answer = Answer.of(ScenarioRun.of(scenario, 1));
+        var answer = Answer.of(SeedRuns.of(scenario, 1));
         assertThat(manual).contains(answer.headline().text()).contains(answer.findings().main());
-        assertThat(ScenarioRun.of(scenario, 7).hash())
-                .isEqualTo(ScenarioRun.of(scenario, 7).hash());
+        assertThat(SeedRuns.of(scenario, 7).hash())
+                .isEqualTo(SeedRuns.of(scenario, 7).hash());
     }
 
     @Test
@@ -118,7 +119,7 @@ class UserCodeIT {
         UserClasses.install(tempDir.toString());
         var scenario =
                 ScenarioCatalogue.find(tempDir.resolve("own.conf").toString(), new TreeMap<>());
-        var run = ScenarioRun.of(scenario, 1);
+        var run = SeedRuns.of(scenario, 1);
 
         var entries = run.history().workerRecords().entries();
         assertThat(entries).hasSizeGreaterThan(4);
@@ -129,7 +130,7 @@ class UserCodeIT {
                                 .isEqualTo(
                                         ("slept" + " %1$s".repeat(3)).formatted(entry.number())));
         assertThat(entries.stream().map(Entry::of).distinct()).hasSize(2);
-        assertThat(ScenarioRun.of(scenario, 1).hash()).isEqualTo(run.hash());
+        assertThat(SeedRuns.of(scenario, 1).hash()).isEqualTo(run.hash());
     }
 
     @Test

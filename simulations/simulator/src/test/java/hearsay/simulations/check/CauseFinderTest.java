@@ -1,4 +1,5 @@
 package hearsay.simulations.check;
+import hearsay.simulations.eventlog.EventLog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,7 +30,7 @@ class CauseFinderTest {
     @Test
     void blames_pause_before_worker_recorded_lock() {
         var causeFinder =
-                CauseFinder.of(
+                finderOf(
                         List.of(
                                 logEntry(25, "worker 2", WorldEvent.WORKER_PAUSES, "stands still"),
                                 logEntry(30, "worker 2", WorldEvent.WORKER_RESUMES, "goes on")));
@@ -41,7 +42,7 @@ class CauseFinderTest {
     @Test
     void ignores_pause_that_ended_long_before_acquisition() {
         var causeFinder =
-                CauseFinder.of(
+                finderOf(
                         List.of(
                                 logEntry(15, "worker 2", WorldEvent.WORKER_PAUSES, "stands still"),
                                 logEntry(20, "worker 2", WorldEvent.WORKER_RESUMES, "goes on")));
@@ -52,7 +53,7 @@ class CauseFinderTest {
     @Test
     void classifies_restart_as_master_as_restart_not_failover() {
         var causeFinder =
-                CauseFinder.of(
+                finderOf(
                         List.of(
                                 logEntry(
                                         30,
@@ -68,7 +69,13 @@ class CauseFinderTest {
         return new Entry(worker, "holds the lock", "stock", 0, seconds(from), seconds(until));
     }
 
-    private static EventLogEntry logEntry(long second, String source, String type, String text) {
+    private static CauseFinder finderOf(List<EventLogEntry> entries) {
+var log = new EventLog(() -> 0);
+entries.forEach(log::add);
+return CauseFinder.of(log);
+}
+
+private static EventLogEntry logEntry(long second, String source, String type, String text) {
         return new EventLogEntry(
                 seconds(second),
                 source,

@@ -1,4 +1,5 @@
 package hearsay.simulations.check;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,7 +29,7 @@ class EqualReplicasTest {
                 QuickScenario.read(text, "lag.conf", new TreeMap<>())
                         .with(List.of("members-agree", "replicas-equal-master"));
 
-        assertThat(ScenarioRun.of(scenario, seed).verdicts())
+        assertThat(SeedRuns.of(scenario, seed).verdicts())
                 .hasSize(2)
                 .noneMatch(InvariantResult::isFailure);
     }
@@ -47,7 +48,7 @@ class EqualReplicasTest {
                 QuickScenario.read(text, "busy.conf", new TreeMap<>())
                         .with(List.of("replicas-equal-master"));
 
-        assertThat(ScenarioRun.of(scenario, 2).verdicts())
+        assertThat(SeedRuns.of(scenario, 2).verdicts())
                 .singleElement()
                 .isInstanceOfSatisfying(
                         InvariantResult.Unknown.class,

@@ -1,4 +1,5 @@
 package hearsay.simulations.check;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,10 +32,8 @@ class MigratedWritesTest {
                 lasts = 4s, world.redis-conf.enable-debug-command = yes
                 """;
         int slot = HashSlot.of(kind.substring(0, kind.length() - 1) + ":0");
-        return ScenarioRun.of(
-                QuickScenario.read(
-                        text.formatted(kind, until, slot, moreFaults), "m.conf", new TreeMap<>()),
-                1);
+        return SeedRuns.of(QuickScenario.read(
+                        text.formatted(kind, until, slot, moreFaults), "m.conf", new TreeMap<>()), 1);
     }
 
     private static InvariantResult verdict(RunResult result) {
@@ -74,7 +73,7 @@ class MigratedWritesTest {
                 """
                         .formatted(HashSlot.of("set:0"));
 
-        var result = ScenarioRun.of(QuickScenario.read(text, "m.conf", new TreeMap<>()), 1);
+        var result = SeedRuns.of(QuickScenario.read(text, "m.conf", new TreeMap<>()), 1);
 
         assertThat(verdict(result)).isInstanceOf(InvariantResult.Violated.class);
     }

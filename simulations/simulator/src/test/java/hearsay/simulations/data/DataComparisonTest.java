@@ -1,4 +1,5 @@
 package hearsay.simulations.data;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -47,7 +48,7 @@ class DataComparisonTest {
         Scenario scenario =
                 read("standalone", "{ send = all, command = DBSIZE, reply = 0 }," + DIVERGE, "");
 
-        assertThat(ScenarioRun.of(scenario, 1).verdicts()).noneMatch(InvariantResult::isFailure);
+        assertThat(SeedRuns.of(scenario, 1).verdicts()).noneMatch(InvariantResult::isFailure);
     }
 
     @Test
@@ -80,7 +81,7 @@ class DataComparisonTest {
                         + "{ expect = fixture, node = 7000, within = 1ms }";
 
         StepReport report =
-                ScenarioRun.of(read("standalone", steps, "world.version = valkey-9.1.0"), 1)
+                SeedRuns.of(read("standalone", steps, "world.version = valkey-9.1.0"), 1)
                         .steps();
 
         assertThat(report.results().getFirst().detail())
@@ -99,7 +100,7 @@ class DataComparisonTest {
     @Test
     void refused_write_fails_its_step() {
         StepReport report =
-                ScenarioRun.of(read("standalone", "{ write-fixture = 7001 }", ""), 1).steps();
+                SeedRuns.of(read("standalone", "{ write-fixture = 7001 }", ""), 1).steps();
 
         assertThat(report.failure().orElseThrow().detail()).contains("failed on 7001: READONLY");
     }
@@ -135,7 +136,7 @@ class DataComparisonTest {
     }
 
     private static InvariantResult compare(Scenario scenario) {
-        return ScenarioRun.of(scenario, 1).verdicts().stream()
+        return SeedRuns.of(scenario, 1).verdicts().stream()
                 .filter(result -> result.invariant().equals(Invariants.EQUAL_REPLICAS))
                 .findFirst()
                 .orElseThrow();

@@ -1,4 +1,5 @@
 package hearsay.simulations.disk;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,7 +29,7 @@ class UnsyncedReplicaSnapshotTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 3, 4})
     void power_cut_leaves_no_partial_snapshot_to_load(long seed) {
-        assertThat(ScenarioRun.of(SCENARIO, seed).verdicts())
+        assertThat(SeedRuns.of(SCENARIO, seed).verdicts())
                 .noneMatch(verdict -> verdict instanceof InvariantResult.Violated);
     }
 }

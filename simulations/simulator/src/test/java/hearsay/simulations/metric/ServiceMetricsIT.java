@@ -1,4 +1,5 @@
 package hearsay.simulations.metric;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -462,7 +463,7 @@ class ServiceMetricsIT {
     }
 
     private static RunResult run(String text, long seed) {
-        return ScenarioRun.of(scenario(text), seed);
+        return SeedRuns.of(scenario(text), seed);
     }
 
     private static Scenario scenario(String text) {

@@ -1,4 +1,5 @@
 package hearsay.simulations.museum;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -236,7 +237,7 @@ class KnownFailoverBugsIT {
     }
 
     private static RunResult runScenario(String text, long seed) {
-        var result = ScenarioRun.of(QuickScenario.read(text, "here", new TreeMap<>()), seed);
+        var result = SeedRuns.of(QuickScenario.read(text, "here", new TreeMap<>()), seed);
         for (InvariantResult verdict : result.verdicts()) {
             assertThat(verdict).as("seed %d", seed).isNotInstanceOf(InvariantResult.Violated.class);
         }

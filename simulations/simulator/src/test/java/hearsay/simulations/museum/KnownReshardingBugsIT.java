@@ -1,4 +1,5 @@
 package hearsay.simulations.museum;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -188,7 +189,7 @@ class KnownReshardingBugsIT {
 
     private static RunResult runScenario(String name, long seed) {
         var scenario = ScenarioCatalogue.scenario(name, new TreeMap<>());
-        var result = ScenarioRun.of(scenario, seed);
+        var result = SeedRuns.of(scenario, seed);
         for (InvariantResult verdict : result.verdicts()) {
             assertThat(verdict).as("seed %d", seed).isNotInstanceOf(InvariantResult.Violated.class);
         }

@@ -1,4 +1,5 @@
 package hearsay.simulations.page;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -61,7 +62,7 @@ class BranchPageIT {
                             saved.substring(saved.indexOf(',') + 1).replace("+", "%2B"),
                             StandardCharsets.UTF_8);
             Scenario reparsed = QuickScenario.read(text, "what-if.conf", new TreeMap<>());
-            assertThat(ScenarioRun.of(reparsed, reparsed.seed().orElseThrow()).hash())
+            assertThat(SeedRuns.of(reparsed, reparsed.seed().orElseThrow()).hash())
                     .isEqualTo(branch.changed().hash());
         }
     }

@@ -1,4 +1,5 @@
 package hearsay.simulations.page;
+import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.helpers.Browser;
 import hearsay.simulations.scenario.RunResult;
@@ -45,7 +46,7 @@ final class ExampleReport {
     }
 
     static RunResult run() {
-        return ScenarioRun.runRecorded(ScenarioCatalogue.scenario(SCENARIO), SEED);
+        return SeedRuns.recorded(ScenarioCatalogue.scenario(SCENARIO), SEED);
     }
 
     /// Renders the page without the machine description, which affects nothing in it, and without

@@ -1,4 +1,5 @@
 package hearsay.simulations.page;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -199,10 +200,10 @@ class PictureIT {
 
     private void simulate(String scenario) throws IOException {
         var parsed = QuickScenario.read("about = test\n" + scenario, "test.conf", new TreeMap<>());
-        run = ScenarioRun.runRecorded(parsed, 1);
+        run = SeedRuns.recorded(parsed, 1);
         assertThat(run.hash())
                 .as("the hash of a recorded run")
-                .isEqualTo(ScenarioRun.of(parsed, 1).hash());
+                .isEqualTo(SeedRuns.of(parsed, 1).hash());
         new SavedPage(file).write(new RunData(run, ""));
     }
 

@@ -1,4 +1,5 @@
 package hearsay.simulations.page;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -49,7 +50,7 @@ class SavedPageIT {
                                 "kill-master",
                                 new TreeMap<>(Map.of("rate", "50", "down", "5s", "timeout", "2s")))
                         .withDuration(Duration.ofSeconds(25));
-        result = ScenarioRun.runRecorded(scenario, 7);
+        result = SeedRuns.recorded(scenario, 7);
         reportFile = tempDir.resolve("report.html");
         new SavedPage(reportFile)
                 .write(new RunData(result, "./hearsay sim kill-master --seed 7 " + XSS_PAYLOAD));
@@ -169,7 +170,7 @@ class SavedPageIT {
         Scenario scenario =
                 ScenarioCatalogue.find(
                         "museum/outdated-replica", new TreeMap<>(Map.of("rules", rules)));
-        return ScenarioRun.runRecorded(scenario.withDuration(Duration.ofSeconds(16)), 1);
+        return SeedRuns.recorded(scenario.withDuration(Duration.ofSeconds(16)), 1);
     }
 
     @Test
@@ -259,7 +260,7 @@ class SavedPageIT {
         Path lockFile = tempDir.resolve("lock.html");
         Scenario scenario = ScenarioCatalogue.scenario("lock");
         new SavedPage(lockFile)
-                .write(new RunData(ScenarioRun.runRecorded(scenario, 1), "./hearsay sim lock"));
+                .write(new RunData(SeedRuns.recorded(scenario, 1), "./hearsay sim lock"));
         browser.open(lockFile.toUri());
         assertThat(browser.text("#answer .findings p")).startsWith("Two workers held the lock");
         assertThat(
@@ -284,7 +285,7 @@ class SavedPageIT {
                 """;
         Scenario scenario = ScenarioFile.read(text, "test.conf", new TreeMap<>());
         Path file = tempDir.resolve("pod.html");
-        new SavedPage(file).write(new RunData(ScenarioRun.runRecorded(scenario, 1), ""));
+        new SavedPage(file).write(new RunData(SeedRuns.recorded(scenario, 1), ""));
         browser.open(file.toUri());
         browser.awaitText("#legend", "fails a probe");
 
@@ -340,7 +341,7 @@ class SavedPageIT {
         var settings = Map.of("masters", "31", "dead", "2", "rate", "20", "lasts", "8s");
         Scenario scenario = ScenarioCatalogue.find("mass-failure", new TreeMap<>(settings));
         Path largeFile = tempDir.resolve("many.html");
-        new SavedPage(largeFile).write(new RunData(ScenarioRun.runRecorded(scenario, 7), ""));
+        new SavedPage(largeFile).write(new RunData(SeedRuns.recorded(scenario, 7), ""));
         browser.open(largeFile.toUri());
         String heightScript = "return document.querySelector('#lanes-box').scrollHeight";
         int collapsedHeight = Integer.parseInt(browser.executeScript(heightScript));

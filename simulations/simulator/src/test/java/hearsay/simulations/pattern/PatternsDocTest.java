@@ -1,4 +1,5 @@
 package hearsay.simulations.pattern;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -70,7 +71,7 @@ class PatternsDocTest {
 
     private static RunResult run(String command) {
         var scenario = scenario(command);
-        return ScenarioRun.of(scenario, scenario.seed().orElse(1));
+        return SeedRuns.of(scenario, scenario.seed().orElse(1));
     }
 
     static Scenario scenario(String command) {

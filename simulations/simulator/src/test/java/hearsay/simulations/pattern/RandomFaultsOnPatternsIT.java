@@ -1,4 +1,5 @@
 package hearsay.simulations.pattern;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -35,7 +36,7 @@ class RandomFaultsOnPatternsIT {
     void guarantees_hold_under_random_faults(String scenario, long firstSeed) {
         var loaded = ScenarioCatalogue.scenario(scenario);
         for (long seed : LongStream.range(firstSeed, firstSeed + SEED_COUNT).toArray()) {
-            var result = ScenarioRun.of(loaded, seed);
+            var result = SeedRuns.of(loaded, seed);
             assertThat(verdict(result))
                     .as("%s, seed %s: %s", scenario, seed, OutcomeReport.of(result))
                     .isInstanceOf(InvariantResult.Satisfied.class);

@@ -1,4 +1,5 @@
 package hearsay.simulations.pattern;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -36,7 +37,7 @@ class ScriptedSessionTest {
 
     @Test
     void uses_separate_connections_and_records_named_replies() {
-        var run = ScenarioRun.of(QuickScenario.read(SCENARIO, "talk.conf", new TreeMap<>()), 1);
+        var run = SeedRuns.of(QuickScenario.read(SCENARIO, "talk.conf", new TreeMap<>()), 1);
         var lines =
                 run.history().workerRecords().entries().stream()
                         .map(SessionLine::of)

@@ -1,4 +1,6 @@
 package hearsay.simulations.planted;
+import hearsay.simulations.runner.SeedRuns;
+import hearsay.simulations.scenario.RunPlan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -63,7 +65,7 @@ class PlantedClusterBugsIT {
     }
 
     private static List<Violation> findViolations(Scenario scenario, Rules rules, long seed) {
-        var result = ScenarioRun.of(scenario, seed, ProcessBehavior.DEFAULT.with(rules));
+        var result = SeedRuns.of(RunPlan.of(scenario, seed).with(ProcessBehavior.DEFAULT.with(rules)));
         var violations = new ArrayList<Violation>();
         for (InvariantResult verdict : result.verdicts()) {
             if (!(verdict instanceof InvariantResult.Violated violation)) continue;

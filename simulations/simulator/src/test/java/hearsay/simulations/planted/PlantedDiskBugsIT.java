@@ -1,4 +1,6 @@
 package hearsay.simulations.planted;
+import hearsay.simulations.runner.SeedRuns;
+import hearsay.simulations.scenario.RunPlan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -111,7 +113,7 @@ class PlantedDiskBugsIT {
         var scenario = ScenarioCatalogue.scenario(bug.scenario(), new TreeMap<>(bug.settings()));
         var behavior = ProcessBehavior.DEFAULT.with(bug.disk());
         for (int seed = 1; seed <= MAX_SEEDS; seed++) {
-            for (var verdict : ScenarioRun.of(scenario, seed, behavior).verdicts()) {
+            for (var verdict : SeedRuns.of(RunPlan.of(scenario, seed).with(behavior)).verdicts()) {
                 if (verdict instanceof InvariantResult.Violated violated
                         && violated.invariant().name().equals(bug.invariant())) {
                     System.out.printf("%s: seed %d, %s%n", bug, seed, violated.text());

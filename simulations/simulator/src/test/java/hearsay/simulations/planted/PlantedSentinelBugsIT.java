@@ -1,4 +1,6 @@
 package hearsay.simulations.planted;
+import hearsay.simulations.runner.SeedRuns;
+import hearsay.simulations.scenario.RunPlan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -62,7 +64,7 @@ class PlantedSentinelBugsIT {
 
     private static List<InvariantResult.Violated> findViolations(
             Scenario scenario, SentinelRules rules, long seed) {
-        return ScenarioRun.of(scenario, seed, ProcessBehavior.DEFAULT.with(rules))
+        return SeedRuns.of(RunPlan.of(scenario, seed).with(ProcessBehavior.DEFAULT.with(rules)))
                 .verdicts()
                 .stream()
                 .filter(InvariantResult.Violated.class::isInstance)

@@ -1,4 +1,6 @@
 package hearsay.simulations.planted;
+import hearsay.simulations.runner.SeedRuns;
+import hearsay.simulations.scenario.RunPlan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -53,7 +55,7 @@ class SpecificationCatchesBugsIT {
     }
 
     private static boolean fails(Scenario test, ProcessBehavior behavior) {
-        return ScenarioRun.of(test, 1, behavior)
+        return SeedRuns.of(RunPlan.of(test, 1).with(behavior))
                 .steps()
                 .failure()
                 .filter(result -> result.status() == StepReport.Status.FAILED)

@@ -1,4 +1,5 @@
 package hearsay.simulations.preload;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -163,7 +164,7 @@ class PreloadedProgramIT {
 
     private static void run(ServerProgram program) {
         Scenario scenario = QuickScenario.read(SCENARIO, "test.conf", new TreeMap<>());
-        var _ = ScenarioRun.of(RealServers.apply(scenario, List.of(Optional.of(program))), 1);
+        var _ = SeedRuns.of(RealServers.apply(scenario, List.of(Optional.of(program))), 1);
     }
 
     private static List<ProcessHandle> processesOf(Path program) {

@@ -1,4 +1,5 @@
 package hearsay.simulations.report;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -86,7 +87,7 @@ class AnswerTextTest {
     }
 
     private static AnswerText run(String limits) {
-        return AnswerText.of(ScenarioRun.of(scenario(RESTART + limits, Map.of()), 1), false);
+        return AnswerText.of(SeedRuns.of(scenario(RESTART + limits, Map.of()), 1), false);
     }
 
     private static String sweep(String limits, String... values) {
@@ -108,7 +109,7 @@ class AnswerTextTest {
                                         variant,
                                         List.of(
                                                 SeedResult.of(
-                                                        ScenarioRun.of(variant.scenario(), 1)))))
+                                                        SeedRuns.of(variant.scenario(), 1)))))
                         .toList();
         return new SweepReport(new Results(points, true), (_, _) -> "", "").text(false).toString();
     }

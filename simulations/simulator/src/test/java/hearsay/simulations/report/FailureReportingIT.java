@@ -1,4 +1,5 @@
 package hearsay.simulations.report;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -62,7 +63,7 @@ class FailureReportingIT {
 
     @Test
     void reports_lock_violation_and_owner_of_expired_key() {
-        RunResult result = ScenarioRun.runRecorded(ScenarioCatalogue.scenario("lock"), 1);
+        RunResult result = SeedRuns.recorded(ScenarioCatalogue.scenario("lock"), 1);
 
         assertThat(AnswerText.of(result, false).toString())
                 .startsWith("SERIOUS HARM: Two workers held the lock");
@@ -81,11 +82,10 @@ class FailureReportingIT {
                 .contains(
                         "key stock", "owner: " + pausedWorker + ", expires after a TTL of 10.0 s");
         assertThat(result.hash())
-                .isEqualTo(ScenarioRun.of(ScenarioCatalogue.scenario("lock"), 1).hash());
+                .isEqualTo(SeedRuns.of(ScenarioCatalogue.scenario("lock"), 1).hash());
     }
 
     private static RunResult run(String text) {
-        return ScenarioRun.of(
-                QuickScenario.read("about = test\n" + text, "test.conf", new TreeMap<>()), 1);
+        return SeedRuns.of(QuickScenario.read("about = test\n" + text, "test.conf", new TreeMap<>()), 1);
     }
 }

@@ -1,4 +1,6 @@
 package hearsay.simulations.report;
+import hearsay.simulations.runner.SeedRuns;
+import hearsay.simulations.rerun.AdviceFixture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,7 +35,7 @@ class MemoryDecisionTest {
     void names_the_result_and_its_first_cause(
             String limit, int approved, String cell, String note) {
         var scenario = QuickScenario.read(SCENARIO.formatted(limit), "test.conf", new TreeMap<>());
-        var runs = List.of(SeedResult.of(ScenarioRun.of(scenario, 1)));
+        var runs = List.of(SeedResult.of(SeedRuns.of(scenario, 1)));
         var point = new VariantResults(Variant.of(scenario, new SeedRange(1, 1)), runs);
         var results = new Results(List.of(point), true);
         var decision = new Decision(results, (_, _) -> "");
@@ -49,7 +51,7 @@ class MemoryDecisionTest {
         String text =
                 SCENARIO.formatted("1gb")
                         + "world { data.writes = 5mb, redis-conf.maxmemory = 100mb }";
-        var run = ScenarioRun.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
+        var run = SeedRuns.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
 
         assertThat(SeedResult.of(run).verdict().gaps())
                 .anyMatch(gap -> gap.contains("takes none of the declared writes"));
@@ -59,7 +61,7 @@ class MemoryDecisionTest {
     void standalone_world_assumes_no_failure_detection() {
         String text = SCENARIO.formatted("1gb") + "world.standalone = yes";
         var scenario = QuickScenario.read(text, "test.conf", new TreeMap<>());
-        var runs = List.of(SeedResult.of(ScenarioRun.of(scenario, 1)));
+        var runs = List.of(SeedResult.of(SeedRuns.of(scenario, 1)));
         var point = new VariantResults(Variant.of(scenario, new SeedRange(1, 1)), runs);
 
         assertThat(new SweepReport(new Results(List.of(point), true), (_, _) -> "", "").summary())
@@ -73,14 +75,7 @@ class MemoryDecisionTest {
                 SCENARIO.formatted("${limit}")
                         + "parameters.limit = 110mb, fix { about = more memory, set.limit = 200mb }";
         var scenario = QuickScenario.read(text, "test.conf", new TreeMap<>());
-        var fix = scenario.fix().orElseThrow();
-
-        var second =
-                new SecondRun(fix, ScenarioRun.of(scenario, 1), ScenarioRun.of(fix.scenario(), 1));
-
-        assertThat(String.join("\n", second.sentences()))
-                .contains("memory peaks")
-                .doesNotContain("Assumed");
+        assertThat(AdviceFixture.advice(SeedRuns.of(scenario, 1))).contains("A second run with more memory").doesNotContain("Assumed");
     }
 
     @Test
@@ -91,7 +86,7 @@ class MemoryDecisionTest {
                 world { masters = 2, replicas = 0, data = 1000mb, memory = 1005mb }
                 faults = [{ at = 1s, reshard = 7001, slots = 0-99 }]
                 """;
-        var run = ScenarioRun.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
+        var run = SeedRuns.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
 
         assertThat(run.operations().getFirst().describe())
                 .contains("7001 ran out of memory")

@@ -1,4 +1,5 @@
 package hearsay.simulations.report;
+import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.rerun.AdviceFixture.advice;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -115,7 +116,7 @@ class RecoveryAnswerIT {
                 about = test, world { masters = 1, capacity = 100, nodes.7001.capacity = 20 }, lasts = 20s
                 workloads = [{ kind = sets, reads = 0, rate = 30, timeout = 500ms, retry.attempts = 1 }]
                 """;
-        RunResult run = ScenarioRun.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
+        RunResult run = SeedRuns.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
 
         assertThat(summary(run).worst().reason()).contains("no idle time");
     }
@@ -254,8 +255,7 @@ class RecoveryAnswerIT {
         var values = new TreeMap<String, String>();
         for (String setting : settings)
             values.put(setting.split("=", 2)[0], setting.split("=", 2)[1]);
-        return ScenarioRun.of(
-                QuickScenario.read(SCENARIO.formatted(workload, more), "test.conf", values), 1);
+        return SeedRuns.of(QuickScenario.read(SCENARIO.formatted(workload, more), "test.conf", values), 1);
     }
 
     private static RunResult runStandalone(
@@ -267,7 +267,7 @@ class RecoveryAnswerIT {
                 faults = [%s]
                 """
                         .formatted(capacity, seconds, workload, faults);
-        return ScenarioRun.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
+        return SeedRuns.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
     }
 
     private static RunResult runShard(String world, String kind, String fault) {
@@ -278,7 +278,7 @@ class RecoveryAnswerIT {
                 faults = [{ at = 1s, %s }]
                 """
                         .formatted(world, kind, fault);
-        return ScenarioRun.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
+        return SeedRuns.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
     }
 
     private static RecoverySummary summary(RunResult run) {

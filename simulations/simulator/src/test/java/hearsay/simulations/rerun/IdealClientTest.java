@@ -1,4 +1,5 @@
 package hearsay.simulations.rerun;
+import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.rerun.AdviceFixture.settled;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,7 +27,7 @@ class IdealClientTest {
                 faults = [{ at = 1s, %s }]
                 """
                         .formatted(client, fault);
-        return ScenarioRun.of(ScenarioFile.read(text, "test.conf", new TreeMap<>()), 1);
+        return SeedRuns.of(ScenarioFile.read(text, "test.conf", new TreeMap<>()), 1);
     }
 
     @Test

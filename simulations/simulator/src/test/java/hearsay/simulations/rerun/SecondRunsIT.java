@@ -1,4 +1,5 @@
 package hearsay.simulations.rerun;
+import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.rerun.AdviceFixture.advice;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -38,7 +39,7 @@ class SecondRunsIT {
     }
 
     private static RunResult run(String text) {
-        return ScenarioRun.of(parse(text, Map.of()), 1);
+        return SeedRuns.of(parse(text, Map.of()), 1);
     }
 
     @Test
@@ -81,7 +82,7 @@ class SecondRunsIT {
         var first =
                 VariantResults.of(
                         LongStream.rangeClosed(1, 8)
-                                .mapToObj(seed -> ScenarioRun.of(zone, seed))
+                                .mapToObj(seed -> SeedRuns.of(zone, seed))
                                 .toList());
 
         assertThat(advice(first, OptionalInt.of(8)))

@@ -38,7 +38,7 @@ class ExperimentIT {
                 Variant.of(scenario, new SeedRange(7, 9))
                         .simulatedBy(seed -> {
                             simulated.add(seed);
-                            return SeedResult.of(ScenarioRun.of(scenario, seed));
+                            return SeedResult.of(SeedRuns.of(scenario, seed));
                         });
         return new Experiment(List.of(variant))
                 .threads(1)

@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.report.AnswerText;
@@ -22,7 +23,7 @@ record BuiltInRun(String hash, int exitCode, String screen) {
     }
 
     private static BuiltInRun run(String name) {
-        var result = ScenarioRun.of(ScenarioCatalogue.scenario(name), 1);
+        var result = SeedRuns.of(ScenarioCatalogue.scenario(name), 1);
         return new BuiltInRun(
                 result.hashText(),
                 Verdict.of(result).exitCode(),

@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.scenario.ScenarioFixture.answer;
 import static hearsay.simulations.scenario.ScenarioFixture.metric;
@@ -130,7 +131,7 @@ class CapacityTest {
                 parse(
                         "lasts = 10s, faults = [{ at = 1s, send = 7000, command = DBSIZE, takes = 6s }]");
 
-        var result = ScenarioRun.of(scenario, 1);
+        var result = SeedRuns.of(scenario, 1);
         assertThat(metric(MetricId.FAILOVERS, result)).isOne();
         assertThat(answer(result)).contains("A running master was replaced");
         assertThat(ScenarioFixture.saveAndLoad(scenario).faults()).isEqualTo(scenario.faults());

@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.rerun.AdviceFixture.advice;
 import static hearsay.simulations.scenario.ScenarioFixture.answer;
@@ -102,7 +103,7 @@ class ClientFaultScenarioTest {
         String faults = "{ at = 500ms, %s, command = INCR, times = 1 }".formatted(fault);
         var scenario = parse(scenario(connection, faults, RUNS_ONCE));
 
-        var result = ScenarioRun.of(scenario, 1);
+        var result = SeedRuns.of(scenario, 1);
 
         assertThat(failedInvariants(result)).isEmpty();
         assertThat(metric(MetricId.CLIENT_FAULT_HITS, result)).isEqualTo(1);
@@ -120,7 +121,7 @@ class ClientFaultScenarioTest {
                 """;
         var scenario = parse(scenario("name = billing", faults, ""));
 
-        var result = ScenarioRun.of(scenario, 1);
+        var result = SeedRuns.of(scenario, 1);
 
         assertThat(metric(MetricId.REFUSED_OPERATIONS, result)).isEqualTo(3);
         assertThat(saveAndLoad(scenario)).isEqualTo(scenario);
@@ -164,8 +165,8 @@ class ClientFaultScenarioTest {
     void command_log_does_not_change_the_run() {
         var scenario = parse(scenario("", "{ at = 1s, crash = 7000, for = 100ms }", ""));
 
-        assertThat(ScenarioRun.of(scenario.withCommandLog(), 1).hash())
-                .isEqualTo(ScenarioRun.of(scenario, 1).hash());
+        assertThat(SeedRuns.of(scenario.withCommandLog(), 1).hash())
+                .isEqualTo(SeedRuns.of(scenario, 1).hash());
     }
 
     @ParameterizedTest

@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,8 +30,8 @@ class DeterminismIT {
     @Test
     void different_seeds_give_different_hashes() {
         var scenario = ScenarioCatalogue.scenario("kill-master");
-        assertThat(ScenarioRun.of(scenario, 1).hashText())
-                .isNotEqualTo(ScenarioRun.of(scenario, 2).hashText());
+        assertThat(SeedRuns.of(scenario, 1).hashText())
+                .isNotEqualTo(SeedRuns.of(scenario, 2).hashText());
     }
 
     @ParameterizedTest
@@ -38,9 +39,9 @@ class DeterminismIT {
     void history_is_the_same_through_akkas_mailbox_as_through_the_bypass(String name) {
         var scenario = ScenarioCatalogue.scenario(name);
         assertThat(
-                        ScenarioRun.of(scenario, 1, ProcessBehavior.DEFAULT.withAkkaMailbox())
+                        SeedRuns.of(RunPlan.of(scenario, 1).with(ProcessBehavior.DEFAULT.withAkkaMailbox()))
                                 .hashText())
-                .isEqualTo(ScenarioRun.of(scenario, 1).hashText());
+                .isEqualTo(SeedRuns.of(scenario, 1).hashText());
     }
 
     @Test

@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,7 +19,7 @@ class EarlyEndTest {
                 faults = [%s]
                 """
                         .formatted(healthyTime, faults);
-        return ScenarioRun.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
+        return SeedRuns.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
     }
 
     @Test

@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -47,7 +48,7 @@ class FailoverOnShutdownIT {
                 """;
 
         RunResult result =
-                ScenarioRun.of(QuickScenario.read(text, "s.conf", new TreeMap<>()), seed);
+                SeedRuns.of(QuickScenario.read(text, "s.conf", new TreeMap<>()), seed);
 
         assertThat(result.eventLog().entries()).anyMatch(entry -> entry.is("forced-failover"));
         assertThat(result.eventLog().entries())
@@ -72,7 +73,7 @@ class FailoverOnShutdownIT {
                 faults = [{ at = 2s, delete-pod = 7000 }]
                 """;
 
-        RunResult result = ScenarioRun.of(QuickScenario.read(text, "s.conf", new TreeMap<>()), 1);
+        RunResult result = SeedRuns.of(QuickScenario.read(text, "s.conf", new TreeMap<>()), 1);
 
         assertThat(result.eventLog().entries())
                 .anyMatch(entry -> entry.text().matches("stalls .* to save .*"))

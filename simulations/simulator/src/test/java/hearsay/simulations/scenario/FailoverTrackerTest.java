@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,7 +32,7 @@ class FailoverTrackerTest {
     @Test
     void successor_accepts_writes_soon_after_election() {
         for (int seed = 1; seed <= 3; seed++) {
-            var result = ScenarioRun.of(scenario(CLUSTER_SCENARIO), seed);
+            var result = SeedRuns.of(scenario(CLUSTER_SCENARIO), seed);
             double failover = metric(result, "failover");
             assertThat(metric(result, "time to first write"))
                     .as("seed %d", seed)
@@ -43,7 +44,7 @@ class FailoverTrackerTest {
 
     @Test
     void replica_promoted_by_sentinel_accepts_writes() {
-        var result = ScenarioRun.of(scenario(SENTINEL_SCENARIO), 1);
+        var result = SeedRuns.of(scenario(SENTINEL_SCENARIO), 1);
         // Sentinels see a promotion with the next INFO, up to a second after clients do.
         assertThat(metric(result, "time to first write"))
                 .isBetween(metric(result, "failover") - 1_100, metric(result, "failover") + 1_000);

@@ -1,11 +1,12 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.rerun.AdviceFixture;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.report.AnswerText;
-import hearsay.simulations.report.SecondRun;
 import hearsay.tiers.ComputeOnly;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,28 +20,27 @@ class FailureModesIT {
             delimiter = '|',
             textBlock =
                     """
-                    k8s-new-addresses  | STALE_ADDRESSES | All 6 nodes came back at new addresses
-                    k8s-rolling-update | READY_TOO_EARLY | deleted master 7002 before 7005 had its data
-                    k8s-empty-volume   | RETURNED_EMPTY  | 7000 and 7003 came back with an empty volume
-                    k8s-address-reuse  | ADDRESS_REUSED  | 7001 got the former address of 7002
-                    k8s-stale-dns      | STALE_NAME      | the resolver caches an answer for 30.0 s
-                    k8s-liveness-probe | PROBE_KILL      | killed 7003 five times while it was loading
-                    k8s-drain          | SHARD_EVICTED   | the disruption budget allows that
-                    full-sync-loop     | SYNC_LOOP       | Replica 7003 is in a full-sync loop
-                    fork-failover      | STALL_FAILOVER  | stalls for 6.0 s to fork 24 GB
-                    managed-dns        | STALE_NAME      | clients cache an answer for 60.0 s
+                    k8s-new-addresses  | StaleAddresses | All 6 nodes came back at new addresses
+                    k8s-rolling-update | ReadyTooEarly  | deleted master 7002 before 7005 had its data
+                    k8s-empty-volume   | ReturnedEmpty  | 7000 and 7003 came back with an empty volume
+                    k8s-address-reuse  | AddressReused  | 7001 got the former address of 7002
+                    k8s-stale-dns      | StaleName      | the resolver caches an answer for 30.0 s
+                    k8s-liveness-probe | ProbeKills     | killed 7003 five times while it was loading
+                    k8s-drain          | ShardEvicted   | the disruption budget allows that
+                    full-sync-loop     | SyncLoop       | Replica 7003 is in a full-sync loop
+                    fork-failover      | StallFailover  | stalls for 6.0 s to fork 24 GB
+                    managed-dns        | StaleName      | clients cache an answer for 60.0 s
                     """)
     void the_answer_names_the_mechanism_and_the_fix_removes_it(
-            String name, Mechanism.Kind kind, String words) {
+            String name, String alarm, String words) {
         var scenario = ScenarioCatalogue.scenario(name);
 
-        var failing = ScenarioRun.of(scenario, 1);
-        assertThat(Mechanisms.of(failing)).extracting(Mechanism::kind).contains(kind);
+        var failing = SeedRuns.of(scenario, 1);
+        assertThat(RunSummary.of(failing).alarms()).extracting(each -> each.getClass().getSimpleName()).contains(alarm);
         assertThat(ScenarioFixture.answer(failing)).contains(words);
 
-        var fixed = ScenarioRun.of(scenario.fix().orElseThrow().scenario(), 1);
-        var text = AnswerText.of(failing, false);
-        new SecondRun(scenario.fix().orElseThrow(), failing, fixed).addTo(text, false);
+        var fixed = SeedRuns.of(scenario.fix().orElseThrow().scenario(), 1);
+        var text = new AnswerText(AdviceFixture.withOwnFix(failing, fixed), false);
         ScenarioFixture.assertFitsOnOneScreen(ScenarioFixture.screenOf(text, failing));
         assertThat(RunSummary.of(fixed).alarms()).isEmpty();
         assertThat(ScenarioFixture.failedInvariants(fixed)).isEmpty();

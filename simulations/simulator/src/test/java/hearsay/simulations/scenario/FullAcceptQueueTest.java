@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,7 +24,7 @@ class FullAcceptQueueTest {
                 """
                         .formatted(seconds);
 
-        var run = ScenarioRun.of(QuickScenario.read(text, "accepts.conf", new TreeMap<>()), 1);
+        var run = SeedRuns.of(QuickScenario.read(text, "accepts.conf", new TreeMap<>()), 1);
 
         assertThat(run.load().orElseThrow().summary().worst()).matches(Recovery::staysDown);
     }

@@ -1,4 +1,6 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.answer.RunSummary;
+import hearsay.simulations.answer.Alarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,8 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @ComputeOnly
 class KubernetesScenarioIT {
 
-    private static List<Mechanism.Kind> kinds(RunResult result) {
-        return Mechanisms.of(result).stream().map(Mechanism::kind).toList();
+    private static List<Class<?>> kinds(RunResult result) {
+return RunSummary.of(result).alarms().stream().<Class<?>>map(Alarm::getClass).toList();
     }
 
     @Test
@@ -128,7 +130,7 @@ class KubernetesScenarioIT {
                         lasts = 3s, settles = 0s
                         faults = [{ at = 1s, drain = all masters, parallel = 3 }]
                         """);
-        assertThat(kinds(result)).contains(Mechanism.Kind.MAJORITY_EVICTED);
+        assertThat(kinds(result)).contains(Alarm.MajorityEvicted.class);
     }
 
     @Test
@@ -182,7 +184,7 @@ class KubernetesScenarioIT {
                                 .formatted(port));
         assertThat(result.eventLog().entries())
                 .anyMatch(entry -> entry.is(PlatformEvents.STALE_NAME));
-        assertThat(kinds(result).contains(Mechanism.Kind.STALE_NAME)).isEqualTo(isBlamed);
+        assertThat(kinds(result).contains(Alarm.StaleName.class)).isEqualTo(isBlamed);
     }
 
     @ParameterizedTest
@@ -229,7 +231,7 @@ class KubernetesScenarioIT {
                                 .formatted(postStart));
         assertThat(ScenarioFixture.answer(result).contains("7001 got the former address of 7000"))
                 .isEqualTo(isHidden);
-        if (isHidden) assertThat(kinds(result)).doesNotContain(Mechanism.Kind.STALE_NAME);
+        if (isHidden) assertThat(kinds(result)).doesNotContain(Alarm.StaleName.class);
     }
 
     @Test

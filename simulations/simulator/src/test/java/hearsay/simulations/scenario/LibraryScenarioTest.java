@@ -41,8 +41,7 @@ class LibraryScenarioTest {
     private static Recovery.State recovery(String scenario) {
         return LongStream.rangeClosed(1, 5)
                 .mapToObj(seed ->
-                        ScenarioRun.monitoredBy(
-                                ScenarioFixture.parse(scenario), seed, InvariantMonitor::new))
+                        ScenarioRun.start(RunPlan.of(ScenarioFixture.parse(scenario), seed), ScenarioRun::complete))
                 .map(withoutReruns -> withoutReruns.load().orElseThrow().summary().worst().state())
                 .filter(state -> state != Recovery.State.CANNOT_TELL)
                 .findFirst()

@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.rerun.AdviceFixture.advice;
 import static hearsay.simulations.scenario.ScenarioFixture.answer;
@@ -45,7 +46,7 @@ class ManagedPrimaryScenarioTest {
         String fault = "{ at = 1s, failover = any master, old-connections = %s }".formatted(mode);
         var scenario = parse(scenario(connection, fault));
 
-        var result = ScenarioRun.of(scenario, 1);
+        var result = SeedRuns.of(scenario, 1);
 
         assertThat(failedInvariants(result)).isEmpty();
         assertThat(metric(MetricId.FAILOVERS, result)).isEqualTo(1);

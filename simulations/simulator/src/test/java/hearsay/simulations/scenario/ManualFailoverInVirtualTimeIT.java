@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -132,7 +133,7 @@ class ManualFailoverInVirtualTimeIT {
     }
 
     private static RunResult runWithoutViolations(Scenario scenario, long seed) {
-        var result = ScenarioRun.of(scenario, seed);
+        var result = SeedRuns.of(scenario, seed);
         for (InvariantResult verdict : result.verdicts()) {
             assertThat(verdict)
                     .as("%s, seed %d", scenario.name(), seed)

@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -40,7 +41,7 @@ class MemoryLimitTest {
     private static final String ORDER = "faults = [{ at = 1s, send = 7000, command = %s }]";
 
     private static RunResult run(String... changes) {
-        return ScenarioRun.of(parse(String.join("\n", changes)), 1);
+        return SeedRuns.of(parse(String.join("\n", changes)), 1);
     }
 
     private static Scenario parse(String changes) {
@@ -164,7 +165,7 @@ class MemoryLimitTest {
                 faults = [{ at = 6s, crash = master, for = 6s }, { at = 2s, pause = master, for = 5s }]
                 """;
         var result =
-                ScenarioRun.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 130_292);
+                SeedRuns.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 130_292);
 
         assertThat(result.memory().kills()).isNotEmpty();
         assertThat(result.verdicts()).noneMatch(InvariantResult::isFailure);

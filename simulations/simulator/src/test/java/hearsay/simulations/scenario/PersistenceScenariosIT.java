@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -77,7 +78,7 @@ class PersistenceScenariosIT {
         int cutsWhileLoading = 0;
         // The load is short, so few seeds hit it.
         for (int seed = 1; seed <= SEED_COUNT || (cutsWhileLoading == 0 && seed <= 30); seed++) {
-            var result = ScenarioRun.runRecorded(scenario, seed);
+            var result = SeedRuns.recorded(scenario, seed);
             assertThat(violatedInvariants(result)).as("seed %d", seed).isEmpty();
             var lastSyncLine = "";
             for (var entry : result.eventLog().entries()) {
@@ -100,7 +101,7 @@ class PersistenceScenariosIT {
                 ScenarioCatalogue.scenario(
                         "aof-rewrite-crash", new TreeMap<>(Map.of("sync", "everysec")));
         for (int seed = 1; seed <= 3 * SEED_COUNT; seed++) {
-            assertThat(violatedInvariants(ScenarioRun.of(scenario, seed)))
+            assertThat(violatedInvariants(SeedRuns.of(scenario, seed)))
                     .as("seed %d", seed)
                     .isEmpty();
         }
@@ -112,7 +113,7 @@ class PersistenceScenariosIT {
                 ScenarioCatalogue.scenario(
                         "aof-rewrite-crash", new TreeMap<>(Map.of("files", "xfs")));
         for (int seed = 1; seed <= 3 * SEED_COUNT; seed++) {
-            assertThat(violatedInvariants(ScenarioRun.of(scenario, seed)))
+            assertThat(violatedInvariants(SeedRuns.of(scenario, seed)))
                     .as("seed %d", seed)
                     .isEmpty();
         }
@@ -136,7 +137,7 @@ class PersistenceScenariosIT {
                 """;
         var scenario = QuickScenario.read(text, "failed-sync-of-an-aof", new TreeMap<>());
         for (int seed = 1; seed <= SEED_COUNT; seed++) {
-            assertThat(violatedInvariants(ScenarioRun.of(scenario, seed)))
+            assertThat(violatedInvariants(SeedRuns.of(scenario, seed)))
                     .as("seed %d", seed)
                     .isEmpty();
         }
@@ -163,7 +164,7 @@ class PersistenceScenariosIT {
         return OUTCOME_CACHE.computeIfAbsent(
                 name + sorted + seed,
                 _ -> {
-                    var result = ScenarioRun.of(ScenarioCatalogue.scenario(name, sorted), seed);
+                    var result = SeedRuns.of(ScenarioCatalogue.scenario(name, sorted), seed);
                     return new Outcome(violatedInvariants(result), result.metrics());
                 });
     }
@@ -181,7 +182,7 @@ class PersistenceScenariosIT {
                   { at = 11s, crash = master of slot 0, for = 1s }
                 ]
                 """;
-        var result = ScenarioRun.of(QuickScenario.read(scenario, "lost.conf", new TreeMap<>()), 1);
+        var result = SeedRuns.of(QuickScenario.read(scenario, "lost.conf", new TreeMap<>()), 1);
         assertThat(violatedInvariants(result)).isEmpty();
         assertThat(MetricId.LOST_WRITES.require(result.metrics())).isPositive();
     }
@@ -199,7 +200,7 @@ class PersistenceScenariosIT {
                 """;
         Scenario scenario = QuickScenario.read(text, "old.conf", new TreeMap<>());
 
-        var entries = ScenarioRun.of(scenario, 1).eventLog().entries();
+        var entries = SeedRuns.of(scenario, 1).eventLog().entries();
 
         assertThat(ScenarioFormatter.of(scenario)).contains("restart = 7003, disk = initial");
         assertThat(

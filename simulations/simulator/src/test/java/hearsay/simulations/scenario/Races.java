@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
@@ -12,7 +13,7 @@ public final class Races {
     /// Returns the first run that has the race, or fails the test.
     public static RunResult find(Scenario scenario, Predicate<RunResult> hasRace) {
         return LongStream.rangeClosed(1, MAX_SEEDS)
-                .mapToObj(seed -> ScenarioRun.of(scenario, seed))
+                .mapToObj(seed -> SeedRuns.of(scenario, seed))
                 .filter(hasRace)
                 .findFirst()
                 .orElseThrow(() ->

@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -41,7 +42,7 @@ class RealSnapshotTimeIT {
                 about = test, lasts = 17s, settles = 10s
                 """;
 
-        RunResult result = ScenarioRun.runRecorded(on(text.formatted(limit), program(version)), 1);
+        RunResult result = SeedRuns.recorded(on(text.formatted(limit), program(version)), 1);
 
         assertThat(ScenarioFixture.failedInvariants(result)).isEmpty();
         assertThat(MetricId.LONGEST_FULL_SYNC.find(result.metrics()).orElseThrow())

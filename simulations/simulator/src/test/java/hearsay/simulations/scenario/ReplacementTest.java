@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.scenario.ScenarioFixture.parse;
 import static hearsay.simulations.scenario.ScenarioFixture.saveAndLoad;
@@ -106,7 +107,7 @@ class ReplacementTest {
     }
 
     private static void assertPasses(String text) {
-        RunResult run = ScenarioRun.of(saveAndLoad(parse(text)), 1);
+        RunResult run = SeedRuns.of(saveAndLoad(parse(text)), 1);
         assertThat(Verdict.of(run).exitCode()).as(() -> ScenarioFixture.answer(run)).isZero();
     }
 }

@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -47,7 +48,7 @@ class ReplicaMigrationTest {
     }
 
     private static RunResult runWithoutViolations(String scenario, long seed) {
-        var result = ScenarioRun.of(ScenarioCatalogue.scenario(scenario), seed);
+        var result = SeedRuns.of(ScenarioCatalogue.scenario(scenario), seed);
         for (InvariantResult verdict : result.verdicts()) {
             assertThat(verdict)
                     .as("%s, seed %d", scenario, seed)

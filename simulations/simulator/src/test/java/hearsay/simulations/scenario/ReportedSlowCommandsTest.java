@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.scenario.ScenarioFixture.failedInvariants;
 import static hearsay.simulations.scenario.ScenarioFixture.metric;
@@ -49,7 +50,7 @@ class ReportedSlowCommandsTest {
         try (var in = ReportedSlowCommandsTest.class.getResourceAsStream("reports/" + name)) {
             String text =
                     new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-            return ScenarioRun.of(QuickScenario.read(text, name, new TreeMap<>(parameters)), 1);
+            return SeedRuns.of(QuickScenario.read(text, name, new TreeMap<>(parameters)), 1);
         }
     }
 }

@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
@@ -69,7 +70,7 @@ class ReportedSyncLoopsTest {
         try (var in = ReportedSyncLoopsTest.class.getResourceAsStream("reports/" + name)) {
             String text =
                     new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-            return ScenarioRun.of(QuickScenario.read(text, name, new TreeMap<>(parameters)), 1);
+            return SeedRuns.of(QuickScenario.read(text, name, new TreeMap<>(parameters)), 1);
         }
     }
 }

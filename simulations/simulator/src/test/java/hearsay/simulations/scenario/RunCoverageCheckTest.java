@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,7 +33,7 @@ class RunCoverageCheckTest {
                         ]
                         """);
 
-        assertThat(ScenarioRun.of(scenario, 1).coverageGaps())
+        assertThat(SeedRuns.of(scenario, 1).coverageGaps())
                 .containsExactly(
                         "The fault 'on = votes, crash = the winner' hit no node. If that is expected, add optional = yes.",
                         "No client of the workload sets was ever served.");
@@ -48,8 +49,8 @@ class RunCoverageCheckTest {
                                 + "]");
         Scenario randomOnly = scenario("lasts = 1s, settles = 1s, faults = [" + randomFault + "]");
 
-        assertThat(ScenarioRun.of(withFixedFault, 1).coverageGaps()).isEmpty();
-        assertThat(ScenarioRun.of(randomOnly, 1).coverageGaps()).hasSize(1);
+        assertThat(SeedRuns.of(withFixedFault, 1).coverageGaps()).isEmpty();
+        assertThat(SeedRuns.of(randomOnly, 1).coverageGaps()).hasSize(1);
     }
 
     @Test

@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,7 +18,7 @@ class RunLengthTest {
 
     private static RunResult run(String text) {
         String common = "about = test, world.redis-conf.repl-diskless-sync-delay = 0\n";
-        return ScenarioRun.of(QuickScenario.read(common + text, "test.conf", new TreeMap<>()), 1);
+        return SeedRuns.of(QuickScenario.read(common + text, "test.conf", new TreeMap<>()), 1);
     }
 
     private static RunResult runStandalone(String text) {

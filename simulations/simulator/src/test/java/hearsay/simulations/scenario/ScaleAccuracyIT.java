@@ -1,11 +1,12 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
+import hearsay.simulations.scenario.ScenarioRun.LoadOutcome;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.recovery.Backlog;
 import hearsay.simulations.recovery.Recovery;
 import hearsay.simulations.recovery.RecoverySummary;
-import hearsay.simulations.scenario.LoadReruns.Trial;
 import hearsay.simulations.world.ProcessBehavior;
 import hearsay.tiers.Soak;
 import java.util.List;
@@ -93,7 +94,7 @@ class ScaleAccuracyIT {
     }
 
     private static Recovery judge(ScaledScenario scenario) {
-        Trial first = run(scenario);
+        LoadOutcome first = run(scenario);
         var summary =
                 new RecoverySummary(
                         List.of(first.worst()),
@@ -102,10 +103,10 @@ class ScaleAccuracyIT {
                         Optional.empty(),
                         Optional.empty(),
                         scenario.scale().factor());
-        return new LoadReruns(scenario, first, ScaleAccuracyIT::run).checkScale(summary).worst();
+        return new SeedRuns(scenario, first, ScaleAccuracyIT::run).checkScale(summary).worst();
     }
 
-    private static Trial run(ScaledScenario scenario) {
-        return ScenarioRun.rerun(scenario, 1, ProcessBehavior.DEFAULT, new RunProgress());
+    private static LoadOutcome run(ScaledScenario scenario) {
+        return ScenarioRun.start(RunPlan.of(scenario.written(), 1).withLoadOf(scenario), ScenarioRun::completeLoad);
     }
 }

@@ -1,4 +1,6 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
+import hearsay.simulations.scenario.ScenarioRun.LoadOutcome;
 
 import static hearsay.simulations.scenario.ScenarioFixture.answer;
 import static hearsay.simulations.scenario.ScenarioFixture.parse;
@@ -15,7 +17,6 @@ import hearsay.simulations.recovery.Margin;
 import hearsay.simulations.recovery.Recovery;
 import hearsay.simulations.recovery.Recovery.State;
 import hearsay.simulations.recovery.RecoverySummary;
-import hearsay.simulations.scenario.LoadReruns.Trial;
 import hearsay.simulations.workload.Workload;
 import java.util.List;
 import java.util.Map;
@@ -66,10 +67,7 @@ class ScaledLoadTest {
     @Test
     void a_round_is_as_short_as_with_the_real_load() {
         long nanos =
-                ScenarioRun.observe(
-                        parse(COARSE),
-                        1,
-                        world -> {
+                ScenarioRun.start(RunPlan.of(parse(COARSE).with(List.<String>of()), 1), run -> { var world = run.takeOver();
                             world.runFor(3_000_000_000L);
                             return world.longestRoundNanos();
                         });
@@ -118,7 +116,7 @@ class ScaledLoadTest {
             int capacity, String scale, State state) {
         String costs = "capacity { commands = %s, scale = %s }".formatted(capacity, scale);
         var scenario = parse(TEMPLATE.formatted(costs, "3s"));
-        var reruns = new LoadReruns(ScaledScenario.of(scenario), trial(true), _ -> trial(false));
+        var reruns = new SeedRuns(ScaledScenario.of(scenario), trial(true), _ -> trial(false));
 
         assertThat(reruns.checkScale(recovered()).worst().state()).isEqualTo(state);
     }
@@ -133,7 +131,7 @@ class ScaledLoadTest {
     })
     void the_margin_encloses_the_capacity_that_is_needed(int needed, int percent, int failing) {
         var reruns =
-                new LoadReruns(
+                new SeedRuns(
                         ScaledScenario.of(parse(LARGE)),
                         trial(true),
                         other ->
@@ -153,10 +151,10 @@ class ScaledLoadTest {
     void margin_that_no_rerun_shows_is_narrow() {
         var undecided = new Recovery(0, Recovery.State.CANNOT_TELL, 0, "the load ends too early");
         var reruns =
-                new LoadReruns(
+                new SeedRuns(
                         ScaledScenario.of(parse(LARGE)),
                         trial(true),
-                        _ -> new LoadReruns.Trial(undecided, 0, false));
+                        _ -> new LoadOutcome(undecided, 0, false));
 
         assertThat(reruns.addOtherCapacities(recovered()).margin().orElseThrow().isNarrow())
                 .isTrue();
@@ -181,13 +179,13 @@ class ScaledLoadTest {
         var progress = new RunProgress();
         assertThat(progress.describe()).isEqualTo("simulating: 0 %");
 
-        ScenarioRun.runRecorded(parse("world.standalone = yes, lasts = 2s"), 1, progress);
+        SeedRuns.of(RunPlan.of(parse("world.standalone = yes, lasts = 2s"), 1).recorded(progress));
 
         assertThat(progress.describe()).isEqualTo("settling and checking");
     }
 
-    private static Trial trial(boolean recovers) {
-        return new Trial(
+    private static LoadOutcome trial(boolean recovers) {
+        return new LoadOutcome(
                 new Recovery(0, recovers ? State.RECOVERS : State.STAYS_DOWN, 0, ""), 1, true);
     }
 

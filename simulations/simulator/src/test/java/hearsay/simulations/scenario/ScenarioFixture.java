@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,7 +21,7 @@ final class ScenarioFixture {
     }
 
     static RunResult run(String text) {
-        return ScenarioRun.of(parse(text), 1);
+        return SeedRuns.of(parse(text), 1);
     }
 
     static String answer(RunResult result) {

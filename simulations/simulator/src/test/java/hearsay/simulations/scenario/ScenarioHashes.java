@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import java.util.List;
 
@@ -20,7 +21,7 @@ final class ScenarioHashes {
                                 + " "
                                 + seed
                                 + " "
-                                + ScenarioRun.of(ScenarioCatalogue.scenario(name), seed).hashText())
+                                + SeedRuns.of(ScenarioCatalogue.scenario(name), seed).hashText())
                 .toList();
     }
 }

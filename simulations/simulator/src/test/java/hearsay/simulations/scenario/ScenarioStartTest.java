@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,7 +25,7 @@ class ScenarioStartTest {
                         "early-crash.conf",
                         new TreeMap<>());
 
-        var metrics = ScenarioRun.of(scenario, 1).metrics();
+        var metrics = SeedRuns.of(scenario, 1).metrics();
 
         assertThat(MetricId.ACKNOWLEDGED_WRITES.require(metrics)).isPositive();
         assertThat(MetricId.LOST_WRITES.require(metrics)).isZero();

@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -48,7 +49,7 @@ class SecondLossIT {
     private static RunResult run(String secondLossTime, long seed) {
         var settings = new TreeMap<String, String>();
         settings.put("second", secondLossTime);
-        return ScenarioRun.of(ScenarioCatalogue.scenario("second-loss", settings), seed);
+        return SeedRuns.of(ScenarioCatalogue.scenario("second-loss", settings), seed);
     }
 
     private static boolean hasPermanentOutage(RunResult run) {

@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -37,7 +38,7 @@ class SentinelScenariosIT {
     private static double secondFailoverLagMillis(Map<String, String> parameters, int seed) {
         var settings = new TreeMap<>(parameters);
         var result =
-                ScenarioRun.of(ScenarioCatalogue.scenario("sentinel-two-masters", settings), seed);
+                SeedRuns.of(ScenarioCatalogue.scenario("sentinel-two-masters", settings), seed);
         return metric(result, "failover") - metric(result, "first failover");
     }
 
@@ -70,7 +71,7 @@ class SentinelScenariosIT {
     @Soak
     void invariants_hold(String name) {
         for (int seed = 0; seed < SEED_COUNT; seed++) {
-            var result = ScenarioRun.of(ScenarioCatalogue.scenario(name), seed);
+            var result = SeedRuns.of(ScenarioCatalogue.scenario(name), seed);
             for (var verdict : result.verdicts()) {
                 assertTrue(!verdict.isFailure(), name + " seed " + seed + ": " + verdict);
             }

@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -66,7 +67,7 @@ class SizeLimitsTest {
     void unused_keys_take_no_memory() {
         Scenario scenario = read("lasts = 1s, settles = 1s\n" + workload("keys = 1000000000"));
 
-        assertThat(ScenarioRun.of(scenario, 1).history().keys()).isNotEmpty();
+        assertThat(SeedRuns.of(scenario, 1).history().keys()).isNotEmpty();
     }
 
     private static String workload(String field) {

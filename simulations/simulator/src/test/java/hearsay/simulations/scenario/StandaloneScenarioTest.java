@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -28,7 +29,7 @@ class StandaloneScenarioTest {
                         """);
 
         assertThat(scenario.invariants()).doesNotContain("one-master-in-the-end");
-        assertThat(Verdict.of(ScenarioRun.of(scenario, 1)).exitCode()).isZero();
+        assertThat(Verdict.of(SeedRuns.of(scenario, 1)).exitCode()).isZero();
     }
 
     @ParameterizedTest

@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -26,7 +27,7 @@ class StepEvidenceTest {
         var saved =
                 QuickScenario.read(
                         ScenarioFormatter.of(read(world, steps)), "saved.conf", new TreeMap<>());
-        var run = ScenarioRun.of(saved, 1);
+        var run = SeedRuns.of(saved, 1);
         assertThat(Verdict.of(run).exitCode())
                 .as("%s", run.steps().failure().map(each -> each.describe()))
                 .isEqualTo(exitCode);
@@ -201,7 +202,7 @@ class StepEvidenceTest {
             String message, String steps) {
         var scenario = read("cluster", steps);
 
-        assertThatThrownBy(() -> ScenarioRun.of(scenario, 1))
+        assertThatThrownBy(() -> SeedRuns.of(scenario, 1))
                 .isInstanceOf(InvalidScenarioException.class)
                 .hasMessageContaining(message);
     }
@@ -222,7 +223,7 @@ class StepEvidenceTest {
                 { expect = auth-req, from = 7003, to = 7001 }, { release = %s }
                 { expect = votes, node = 7001, within = 100ms }
                 """;
-        var run = ScenarioRun.of(read("cluster", steps.formatted(release)), 1);
+        var run = SeedRuns.of(read("cluster", steps.formatted(release)), 1);
 
         assertThat(Verdict.of(run).outcome()).isEqualTo(outcome);
     }
@@ -233,7 +234,7 @@ class StepEvidenceTest {
                 read(
                         "cluster",
                         "{ wait = 1s }, { crash = 7000 }, { expect = elected }]\nworkloads = [{ kind = counters, rate = 20 }");
-        assertThat(Verdict.of(ScenarioRun.of(scenario, 1)).endsInOutage()).isFalse();
+        assertThat(Verdict.of(SeedRuns.of(scenario, 1)).endsInOutage()).isFalse();
     }
 
     @Test
@@ -263,7 +264,7 @@ class StepEvidenceTest {
 
     @Test
     void votes_of_an_earlier_promotion_are_no_evidence() {
-        var run = ScenarioRun.of(ScenarioCatalogue.scenario("protocol/manual/repeated"), 1);
+        var run = SeedRuns.of(ScenarioCatalogue.scenario("protocol/manual/repeated"), 1);
 
         assertThat(Verdict.of(run).notObservable().get("votes-suffice"))
                 .contains("promoted a second time");
@@ -273,7 +274,7 @@ class StepEvidenceTest {
     void event_of_a_managed_service_needs_no_details() {
         String text =
                 "about = test, world.managed {}, steps = [{ failover = master }, { expect = becomes-master }]";
-        var run = ScenarioRun.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
+        var run = SeedRuns.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
 
         assertThat(run.steps().failure()).isEmpty();
     }

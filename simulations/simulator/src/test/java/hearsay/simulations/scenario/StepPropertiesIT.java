@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -55,7 +56,7 @@ class StepPropertiesIT {
         private boolean passes(String step) {
             var scenario =
                     StepEvidenceTest.read("cluster", "{ %s }, { %s }".formatted(fault, step));
-            return ScenarioRun.of(scenario.with(List.<String>of()), seed)
+            return SeedRuns.of(scenario.with(List.<String>of()), seed)
                     .steps()
                     .failure()
                     .isEmpty();

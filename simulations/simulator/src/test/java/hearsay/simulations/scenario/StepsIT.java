@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -55,7 +56,7 @@ class StepsIT {
                     0 | { hold = 7000, type = auth-ack, optional = yes }, { never = elected, for = 1s }
                     """)
     void steps_decide_the_exit_code(int exitCode, String steps) {
-        assertThat(Verdict.of(ScenarioRun.of(read(steps), 1)).exitCode()).isEqualTo(exitCode);
+        assertThat(Verdict.of(SeedRuns.of(read(steps), 1)).exitCode()).isEqualTo(exitCode);
     }
 
     @ParameterizedTest
@@ -89,10 +90,8 @@ class StepsIT {
     @Test
     void failure_names_its_line_and_what_came_instead() {
         var run =
-                ScenarioRun.of(
-                        read(
-                                "{ crash = 7000 }\n{ expect = auth-req, with { epoch = 99 }, within = 8s }"),
-                        1);
+                SeedRuns.of(read(
+                                "{ crash = 7000 }\n{ expect = auth-req, with { epoch = 99 }, within = 8s }"), 1);
 
         assertThat(run.steps().failure().orElseThrow().describe())
                 .contains("line 4: expect = auth-req", "auth-req from 7003 to 7001: epoch = 7");
@@ -108,16 +107,14 @@ class StepsIT {
                         { release = all, count = 1 }, { expect = elected, within = 300ms }
                         """);
 
-        assertThat(Verdict.of(ScenarioRun.of(scenario, 1)).held()).containsEntry("steps", 4L);
+        assertThat(Verdict.of(SeedRuns.of(scenario, 1)).held()).containsEntry("steps", 4L);
     }
 
     @Test
     void workloads_end_with_the_steps_and_are_read_back() {
         var run =
-                ScenarioRun.of(
-                        read(
-                                "{ wait = 1s }, { crash = 7000 }, { expect = elected }, { wait = 2s }]\nworkloads = [{ kind = counters, rate = 50 }"),
-                        1);
+                SeedRuns.of(read(
+                                "{ wait = 1s }, { crash = 7000 }, { expect = elected }, { wait = 2s }]\nworkloads = [{ kind = counters, rate = 50 }"), 1);
 
         assertThat(Verdict.of(run).held()).containsKeys("steps", "acknowledged-writes");
         assertThat(Verdict.of(run).exitCode()).isZero();
@@ -144,7 +141,7 @@ class StepsIT {
     void steps_follow_the_world_to_other_ports() {
         var moved = ScenarioCatalogue.scenario("protocol/election/majority").withFirstPort(9000);
 
-        assertThat(Verdict.of(ScenarioRun.of(moved, 1)).exitCode()).isZero();
+        assertThat(Verdict.of(SeedRuns.of(moved, 1)).exitCode()).isZero();
     }
 
     @Test

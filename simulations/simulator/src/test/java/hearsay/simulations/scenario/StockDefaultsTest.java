@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -15,7 +16,7 @@ class StockDefaultsTest {
     }
 
     private static RunResult run(String text) {
-        return ScenarioRun.of(read(text), 1);
+        return SeedRuns.of(read(text), 1);
     }
 
     private static double valueOf(MetricId metric, RunResult run) {

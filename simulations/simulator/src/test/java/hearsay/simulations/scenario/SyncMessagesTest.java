@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -92,7 +93,7 @@ class SyncMessagesTest {
                 ]
                 """
                         .formatted(dualChannel, before, after);
-        return Verdict.of(ScenarioRun.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1))
+        return Verdict.of(SeedRuns.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1))
                 .exitCode();
     }
 }

@@ -1,4 +1,5 @@
 package hearsay.simulations.scenario;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -83,7 +84,7 @@ class WorldAgeTest {
             String text, ToDoubleFunction<RunResult> measure) {
         var scenario = read("about = test\n" + text);
         return LongStream.rangeClosed(1, 16)
-                .mapToObj(seed -> ScenarioRun.of(scenario, seed))
+                .mapToObj(seed -> SeedRuns.of(scenario, seed))
                 .mapToDouble(measure)
                 .summaryStatistics();
     }

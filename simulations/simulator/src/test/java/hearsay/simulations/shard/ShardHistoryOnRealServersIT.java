@@ -1,4 +1,5 @@
 package hearsay.simulations.shard;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -80,7 +81,7 @@ class ShardHistoryOnRealServersIT {
                 RealServers.apply(
                         QuickScenario.read(text, "drawn.conf", new TreeMap<>()), List.of(server));
 
-        RunResult run = ScenarioRun.of(scenario, seed);
+        RunResult run = SeedRuns.of(scenario, seed);
 
         long startMillis = (run.shards().endNanos() - scenario.duration().toNanos()) / 1_000_000;
         List<Promotion> logged = inSuccession(readPromotions(run), masters);

@@ -1,4 +1,5 @@
 package hearsay.simulations.sim;
+import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.console.Table;
 import hearsay.simulations.helpers.Browser;
@@ -87,7 +88,7 @@ class PageSpeed {
         var table = new Table("branch of kill-master at", "both are seen after");
         Scenario scenario = ScenarioCatalogue.scenario("kill-master");
         var command = new CommandLineBuilder("kill-master", new TreeMap<>(), List.of());
-        var run = new RunData(ScenarioRun.runRecorded(scenario, SEED), command.simCommand(SEED));
+        var run = new RunData(SeedRuns.recorded(scenario, SEED), command.simCommand(SEED));
         try (var site = new ScenarioSite(run, command, Optional.of(0));
                 Browser browser = Browser.start()) {
             site.warmUp().join();
@@ -136,7 +137,7 @@ class PageSpeed {
     private static Path savePage(String name, Scenario scenario) throws IOException {
         Path file = OUTPUT_DIR.resolve(name);
         if (!Files.exists(file))
-            new SavedPage(file).write(new RunData(ScenarioRun.runRecorded(scenario, SEED), ""));
+            new SavedPage(file).write(new RunData(SeedRuns.recorded(scenario, SEED), ""));
         return file;
     }
 

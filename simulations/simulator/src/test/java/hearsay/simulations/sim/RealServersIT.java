@@ -1,4 +1,5 @@
 package hearsay.simulations.sim;
+import hearsay.simulations.runner.SeedRuns;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -72,7 +73,7 @@ class RealServersIT {
     void failover_is_observed_and_repeats_with_the_same_hash(String version) {
         Scenario scenario = on(KILL_MASTER, program(version));
 
-        RunResult result = ScenarioRun.runRecorded(scenario, 1);
+        RunResult result = SeedRuns.recorded(scenario, 1);
 
         assertAllHeld(result);
         // The invariants about elections would hold vacuously if these lines were not recognized.
@@ -81,7 +82,7 @@ class RealServersIT {
                 .contains("suspects", "failed", "asks-for-votes", "votes", "elected", "follows");
         assertThat(MetricId.FAILOVER.find(result.metrics()).orElseThrow())
                 .isBetween(1000.0, 4000.0);
-        assertThat(ScenarioRun.of(scenario, 1).hash()).isEqualTo(result.hash());
+        assertThat(SeedRuns.of(scenario, 1).hash()).isEqualTo(result.hash());
         assertThat(ProcessHandle.current().children().map(child -> child.info().command()))
                 .doesNotContain(Optional.of(program(version).orElseThrow().path().toString()));
     }
@@ -99,13 +100,13 @@ class RealServersIT {
                 ISO_8859_1);
         Scenario scenario = on(KILL_MASTER, Optional.of(PreloadedProgram.find(program.toString())));
 
-        assertThatThrownBy(() -> ScenarioRun.of(scenario, 1))
+        assertThatThrownBy(() -> SeedRuns.of(scenario, 1))
                 .hasMessageContaining("elections cannot be checked");
     }
 
     @Test
     void real_and_modelled_nodes_form_one_cluster() {
-        RunResult result = ScenarioRun.of(on(KILL_MASTER, redis(), Optional.empty()), 1);
+        RunResult result = SeedRuns.of(on(KILL_MASTER, redis(), Optional.empty()), 1);
 
         assertAllHeld(result);
         assertThat(result.eventLog().serverLogs()).containsOnlyKeys("7000", "7002", "7004");
@@ -128,7 +129,7 @@ class RealServersIT {
                             LongStream.rangeClosed(1, 100)
                                     .anyMatch(seed ->
                                             ViolationFormatter.formatAll(
-                                                            ScenarioRun.of(scenario, seed), "")
+                                                            SeedRuns.of(scenario, seed), "")
                                                     .contains("has config epoch")))
                     .isTrue();
     }
@@ -142,7 +143,7 @@ class RealServersIT {
                                 new TreeMap<>(Map.of("rate", "10", "down-after", "2s"))),
                         List.of(redis()));
 
-        RunResult result = ScenarioRun.of(scenario, 1);
+        RunResult result = SeedRuns.of(scenario, 1);
 
         assertAllHeld(result);
         assertThat(result.eventLog().entries())
@@ -168,7 +169,7 @@ class RealServersIT {
                 lasts = 8s
                 """;
 
-        RunResult result = ScenarioRun.of(on(scenario, redis()), 1);
+        RunResult result = SeedRuns.of(on(scenario, redis()), 1);
 
         assertThat(result.injectedFaults()).hasSize(2);
         assertAllHeld(result);
@@ -187,9 +188,7 @@ class RealServersIT {
         var program = ServerOption.find(ExternalTools.requireServer(version).toString());
 
         assertAllHeld(
-                ScenarioRun.of(
-                        RealServers.apply(ScenarioCatalogue.scenario(name), List.of(program)),
-                        seed));
+                SeedRuns.of(RealServers.apply(ScenarioCatalogue.scenario(name), List.of(program)), seed));
     }
 
     @Test
@@ -212,7 +211,7 @@ class RealServersIT {
                 lasts = 6s
                 """;
 
-        RunResult result = ScenarioRun.of(on(scenario, redis()), 1);
+        RunResult result = SeedRuns.of(on(scenario, redis()), 1);
 
         assertThat(result.injectedFaults()).hasSize(4);
         assertAllHeld(result);
@@ -223,15 +222,11 @@ class RealServersIT {
         String cut = "{ at = 2s, power-cut = 7000, for = 1s }";
 
         RunResult always =
-                ScenarioRun.of(
-                        on(
+                SeedRuns.of(on(
                                 ONE_NODE.formatted("appendonly = yes, appendfsync = always", cut),
-                                redis()),
-                        1);
+                                redis()), 1);
         RunResult never =
-                ScenarioRun.of(
-                        on(ONE_NODE.formatted("appendonly = yes, appendfsync = no", cut), redis()),
-                        1);
+                SeedRuns.of(on(ONE_NODE.formatted("appendonly = yes, appendfsync = no", cut), redis()), 1);
 
         assertThat(MetricId.LOST_WRITES.find(always.metrics())).hasValue(0);
         assertThat(MetricId.LOST_WRITES.find(never.metrics()).orElseThrow()).isPositive();
@@ -240,13 +235,11 @@ class RealServersIT {
     @Test
     void server_that_answers_misconf_on_a_full_disk_is_still_observed() {
         RunResult result =
-                ScenarioRun.of(
-                        on(
+                SeedRuns.of(on(
                                 ONE_NODE.formatted(
                                         "appendonly = yes",
                                         "{ at = 1s, full-disk = 7000, for = 2s }"),
-                                redis()),
-                        1);
+                                redis()), 1);
 
         assertAllHeld(result);
         assertThat(result.eventLog().serverLog("7000")).contains("No space left on device");
@@ -266,19 +259,17 @@ class RealServersIT {
                         .withDirective("key-load-delay", "1000")
                         .withDirective("loading-process-events-interval-bytes", "1024");
 
-        assertAllHeld(ScenarioRun.of(scenario.withWorld(slowLoad), 1));
+        assertAllHeld(SeedRuns.of(scenario.withWorld(slowLoad), 1));
     }
 
     @Test
     void client_fault_hits_the_commands_of_a_real_server() {
         RunResult result =
-                ScenarioRun.of(
-                        on(
+                SeedRuns.of(on(
                                 ONE_NODE.formatted(
                                         "",
                                         "{ at = 2s, error-reply = 7000, error = LOADING, times = 3 }"),
-                                redis()),
-                        1);
+                                redis()), 1);
 
         assertThat(MetricId.CLIENT_FAULT_HITS.find(result.metrics())).hasValue(3);
     }
@@ -290,7 +281,7 @@ class RealServersIT {
         String crash =
                 "{ at = 1s, send = 7000, command = \"DEBUG ASSERT\" }, { at = 2s, restart = 7000 }";
 
-        RunResult result = ScenarioRun.of(on(ONE_NODE.formatted("", crash), program(version)), 1);
+        RunResult result = SeedRuns.of(on(ONE_NODE.formatted("", crash), program(version)), 1);
         new OutputDirectory(out).write(result);
 
         assertThat(Verdict.of(result).exitCode()).isEqualTo(Outcome.VIOLATED.exitCode());
@@ -309,8 +300,8 @@ class RealServersIT {
                         "hearsay-version = redis-7.2.11, appendonly = yes",
                         "{ at = 1s, crash = 7000, for = 100ms }");
 
-        RunResult real = ScenarioRun.of(on(text, redis()), 1);
-        RunResult model = ScenarioRun.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
+        RunResult real = SeedRuns.of(on(text, redis()), 1);
+        RunResult model = SeedRuns.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1);
 
         assertThat(MetricId.OUTAGE.require(model.metrics()))
                 .isCloseTo(MetricId.OUTAGE.require(real.metrics()), within(40.0));
@@ -325,7 +316,7 @@ class RealServersIT {
                 about = test, lasts = 10s, settles = 1s
                 """;
 
-        RunResult result = ScenarioRun.of(on(text, redis()), 1);
+        RunResult result = SeedRuns.of(on(text, redis()), 1);
 
         assertThat(result.eventLog().serverLog("26379"))
                 .contains("+sentinel sentinel")
@@ -338,7 +329,7 @@ class RealServersIT {
         Scenario invalid =
                 scenario.withWorld(scenario.world().withDirective("no-such-directive", "1"));
 
-        assertThatThrownBy(() -> ScenarioRun.of(invalid, 1))
+        assertThatThrownBy(() -> SeedRuns.of(invalid, 1))
                 .isInstanceOf(ServerException.class)
                 .hasMessageContainingAll("while it was starting", "no-such-directive");
     }

@@ -1,4 +1,5 @@
 package hearsay.simulations.sim;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,7 +31,7 @@ class ScenarioSiteIT {
                 ScenarioCatalogue.find("kill-master", settings)
                         .withDuration(Duration.ofSeconds(25));
         var command = new CommandLineBuilder("kill-master", settings, List.of());
-        var run = new RunData(ScenarioRun.runRecorded(scenario, 7), command.simCommand(7));
+        var run = new RunData(SeedRuns.recorded(scenario, 7), command.simCommand(7));
         try (Browser browser = Browser.start();
                 var site = new ScenarioSite(run, command, Optional.of(0))) {
             browser.open(URI.create(site.address()));
@@ -54,7 +55,7 @@ class ScenarioSiteIT {
         Scenario scenario =
                 ScenarioCatalogue.scenario("kill-master").withDuration(Duration.ofSeconds(12));
         var command = new CommandLineBuilder("kill-master", new TreeMap<>(), List.of());
-        var run = new RunData(ScenarioRun.runRecorded(scenario, 7), command.simCommand(7));
+        var run = new RunData(SeedRuns.recorded(scenario, 7), command.simCommand(7));
         try (Browser browser = Browser.start();
                 var site = new ScenarioSite(run, command, Optional.of(0))) {
             browser.open(URI.create(site.address()));
@@ -69,7 +70,7 @@ class ScenarioSiteIT {
         Scenario scenario =
                 ScenarioCatalogue.scenario("kill-master").withDuration(Duration.ofSeconds(16));
         var command = new CommandLineBuilder("kill-master", new TreeMap<>(), List.of());
-        var run = new RunData(ScenarioRun.runRecorded(scenario, 7), command.simCommand(7));
+        var run = new RunData(SeedRuns.recorded(scenario, 7), command.simCommand(7));
 
         try (Browser browser = Browser.start();
                 var site = new ScenarioSite(run, command, Optional.of(0))) {

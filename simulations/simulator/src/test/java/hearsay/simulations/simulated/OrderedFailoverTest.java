@@ -1,4 +1,5 @@
 package hearsay.simulations.simulated;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,9 +33,7 @@ class OrderedFailoverTest {
     }
 
     private static RunResult run(String text) {
-        return ScenarioRun.of(
-                QuickScenario.read(
-                        "about = test, lasts = 8s\n" + text, "test.conf", new TreeMap<>()),
-                1);
+        return SeedRuns.of(QuickScenario.read(
+                        "about = test, lasts = 8s\n" + text, "test.conf", new TreeMap<>()), 1);
     }
 }

@@ -1,4 +1,5 @@
 package hearsay.simulations.specification;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -78,7 +79,7 @@ class BaselineComparisonTest {
                 """;
         var scenario = QuickScenario.read(text.formatted(version), "test.conf", new TreeMap<>());
         var counts = new CheckCounts();
-        counts.add(ScenarioRun.of(scenario, 1), RuleResult.Status.PASSED);
+        counts.add(SeedRuns.of(scenario, 1), RuleResult.Status.PASSED);
         return counts;
     }
 

@@ -1,4 +1,5 @@
 package hearsay.simulations.usercode;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -61,7 +62,7 @@ class SocketGuardIT {
                             .formatted(SocketUser.class.getName(), server.getLocalPort());
 
             assertThatThrownBy(() ->
-                            ScenarioRun.of(QuickScenario.read(text, "x.conf", new TreeMap<>()), 1))
+                            SeedRuns.of(QuickScenario.read(text, "x.conf", new TreeMap<>()), 1))
                     .isInstanceOf(SimulationBlockedException.class)
                     .hasMessageContaining("must not open real sockets");
             try (var client = new Socket(server.getInetAddress(), server.getLocalPort());

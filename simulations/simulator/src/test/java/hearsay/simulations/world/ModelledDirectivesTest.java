@@ -1,4 +1,5 @@
 package hearsay.simulations.world;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -58,6 +59,6 @@ class ModelledDirectivesTest {
         String text =
                 "about = test, lasts = 1s, settles = 1s, world { masters = 1, sentinels.count = 1, redis-conf { %s } }"
                         .formatted(directives);
-        return ScenarioRun.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1).hash();
+        return SeedRuns.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 1).hash();
     }
 }

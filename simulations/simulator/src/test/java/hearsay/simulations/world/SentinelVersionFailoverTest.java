@@ -1,4 +1,5 @@
 package hearsay.simulations.world;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,7 +28,7 @@ class SentinelVersionFailoverTest {
                         .formatted(version);
         var run =
                 RunSummary.of(
-                        ScenarioRun.of(QuickScenario.read(text, "it.conf", new TreeMap<>()), 1));
+                        SeedRuns.of(QuickScenario.read(text, "it.conf", new TreeMap<>()), 1));
         assertThat(run.failoverMillis()).isPresent();
         assertThat(run.verdict().violated()).isEmpty();
     }

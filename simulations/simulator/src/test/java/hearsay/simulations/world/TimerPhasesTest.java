@@ -1,4 +1,5 @@
 package hearsay.simulations.world;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,7 +33,7 @@ class TimerPhasesTest {
 
     private static double secondsUntilRefusal(long seed) {
         var scenario = QuickScenario.read(SILENT_REPLICA, "test.conf", new TreeMap<>());
-        var shards = ScenarioRun.of(scenario, seed).shards();
+        var shards = SeedRuns.of(scenario, seed).shards();
         return shards.vacancies().stream()
                 .filter(each ->
                         each.cause() == LossCause.NOREPLICAS

@@ -122,7 +122,7 @@ record PlannedExperiment(Plan plan) {
 
     private static SecondRuns advise(Rerunner rerunner, VariantResults first, SecondRuns settled) {
         try {
-            return rerunner.advise(first, settled, /* triesRemedies= */ true);
+            return rerunner.advise(first, settled);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException _) {

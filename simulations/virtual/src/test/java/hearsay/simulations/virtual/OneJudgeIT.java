@@ -1,4 +1,5 @@
 package hearsay.simulations.virtual;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -80,7 +81,7 @@ class OneJudgeIT {
         Results java = Experiment.of(file).seeds(1).out(out).run();
         JsonNode json = CommandOutput.readFigures(out).at("/seeds/0");
         Map<String, String> csv = readRow(out.resolve("runs.csv"));
-        var run = ScenarioRun.of(ScenarioFile.read(COMMON + text, "R99.conf", new TreeMap<>()), 1);
+        var run = SeedRuns.of(ScenarioFile.read(COMMON + text, "R99.conf", new TreeMap<>()), 1);
         Readings readings = SeedResult.of(run).readings();
         Map<String, Judgement> expected = new LinkedHashMap<>();
 

@@ -1,4 +1,5 @@
 package hearsay.simulations.virtual;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -29,16 +30,16 @@ class SandboxedWorkersIT {
     void a_paused_worker_loses_its_jedis_lock() {
         var scenario =
                 parse(LOCK + "faults = [{ on = worker-begins, pause-worker = it, for = 6s }]");
-        RunResult result = ScenarioRun.of(scenario, 1);
+        RunResult result = SeedRuns.of(scenario, 1);
         assertThat(reportOf(result)).contains("Two workers held the lock at once");
 
         var copy = ScenarioFile.read(ScenarioFormatter.of(scenario), "test.conf", new TreeMap<>());
-        assertThat(ScenarioRun.of(copy, 1).hash()).isEqualTo(result.hash());
+        assertThat(SeedRuns.of(copy, 1).hash()).isEqualTo(result.hash());
     }
 
     @Test
     void without_the_pause_the_lock_holds() {
-        RunResult result = ScenarioRun.of(parse(LOCK), 1);
+        RunResult result = SeedRuns.of(parse(LOCK), 1);
         assertThat(result.history().workerRecords().entries()).hasSizeGreaterThan(5);
         assertThat(reportOf(result)).doesNotContain("Violated");
     }
@@ -52,7 +53,7 @@ class SandboxedWorkersIT {
                         workloads = [{ kind = class, name = example.shop.LettuceCounter, sandbox = yes, clients = 2 }]
                         faults = [{ at = 3s, crash = any master, for = 1s }]
                         """);
-        assertThat(reportOf(ScenarioRun.of(scenario, 1)))
+        assertThat(reportOf(SeedRuns.of(scenario, 1)))
                 .contains("INVARIANT VIOLATED: kept-promises");
     }
 
@@ -61,7 +62,7 @@ class SandboxedWorkersIT {
         try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int port = server.getLocalPort();
             var scenario = parse(LOCK.replace("yes", "yes, with { port = " + port + " }"));
-            assertThatThrownBy(() -> ScenarioRun.of(scenario, 1))
+            assertThatThrownBy(() -> SeedRuns.of(scenario, 1))
                     .isInstanceOf(InvalidScenarioException.class)
                     .hasMessageContainingAll(":" + port, "JedisLock");
         }
@@ -70,7 +71,7 @@ class SandboxedWorkersIT {
     @Test
     void a_failed_assertion_on_another_thread_stops_the_run() {
         var scenario = parse(LOCK.replace("JedisLock", "BackgroundCheck"));
-        assertThatThrownBy(() -> ScenarioRun.of(scenario, 1))
+        assertThatThrownBy(() -> SeedRuns.of(scenario, 1))
                 .hasStackTraceContaining("thread auditor failed")
                 .hasRootCauseMessage("the stock is negative");
     }
@@ -79,7 +80,7 @@ class SandboxedWorkersIT {
     void a_failed_assertion_in_a_future_fails_the_run() {
         var scenario = parse(LOCK.replace("JedisLock", "UnreadCheck"));
 
-        assertThatThrownBy(() -> ScenarioRun.of(scenario, 1))
+        assertThatThrownBy(() -> SeedRuns.of(scenario, 1))
                 .hasRootCauseMessage("the stock is negative");
     }
 

@@ -1,4 +1,5 @@
 package hearsay.simulations.experiment.compare;
+import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.binary.ServerPlan;
@@ -254,7 +255,7 @@ final class CatalogueCommand implements Callable<Integer> {
         Map<Long, List<String>> states = new ConcurrentHashMap<>();
         var runner =
                 new LocalSeedRunner(seed -> {
-                    RunResult run = ScenarioRun.of(scenario, seed);
+                    RunResult run = SeedRuns.of(scenario, seed);
                     states.put(seed, ComparedRun.statesOf(run));
                     return run;
                 });

@@ -1,4 +1,5 @@
 package hearsay.simulations.experiment.compare;
+import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.process.ParallelTasks;
 import hearsay.simulations.runner.SeedRange;
@@ -27,7 +28,7 @@ final class VirtualRuns {
         List<Callable<T>> runs = new ArrayList<>();
         for (int i = 0; i < seeds.count(); i++) {
             long seed = seeds.from() + i;
-            runs.add(() -> extractor.apply(ScenarioRun.of(scenario, seed)));
+            runs.add(() -> extractor.apply(SeedRuns.of(scenario, seed)));
         }
         return ParallelTasks.run(Runtime.getRuntime().availableProcessors(), runs);
     }

@@ -1,4 +1,5 @@
 package hearsay.simulations.experiment.pods;
+import hearsay.simulations.scenario.RunPlan;
 
 import hearsay.node.server.Conditions.Condition;
 import hearsay.node.version.ServerVersion;
@@ -31,10 +32,7 @@ final class SimulatedPods {
     private SimulatedPods() {}
 
     static Timeline run(FailureMode mode, ServerVersion version, long seed) {
-        return ScenarioRun.observe(
-                ScenarioFile.read(scenario(mode, version), mode.name() + ".conf", new TreeMap<>()),
-                seed,
-                world -> observe(world, mode));
+        return ScenarioRun.start(RunPlan.of(ScenarioFile.read(scenario(mode, version), mode.name() + ".conf", new TreeMap<>()).with(List.<String>of()), seed), run -> observe(run.takeOver(), mode));
     }
 
     private static Timeline observe(World world, FailureMode mode) {

@@ -1,4 +1,5 @@
 package hearsay.simulations.experiment.compare;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,7 +27,7 @@ class ResyncKindIT {
         var settings = new TreeMap<>(Map.of("cut", cut, "backlog", backlog));
         var scenario = ScenarioCatalogue.scenario("resync-after-cut", settings);
         for (int seed = 1; seed <= 2; seed++) {
-            List<EventLogEntry> entries = ScenarioRun.of(scenario, seed).eventLog().entries();
+            List<EventLogEntry> entries = SeedRuns.of(scenario, seed).eventLog().entries();
             long partitionNanos =
                     entries.stream()
                             .filter(entry -> entry.is(WorldEvent.PARTITION))

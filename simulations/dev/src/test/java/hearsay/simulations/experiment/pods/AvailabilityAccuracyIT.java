@@ -1,4 +1,5 @@
 package hearsay.simulations.experiment.pods;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,7 +38,7 @@ class AvailabilityAccuracyIT {
             Plain plain = future.get();
             var scenario =
                     ScenarioFile.read(plain.setting.scenario(), "outage.conf", new TreeMap<>());
-            var metrics = ScenarioRun.of(scenario, 1).metrics();
+            var metrics = SeedRuns.of(scenario, 1).metrics();
             double availability = MetricId.AVAILABILITY.read(metrics).value();
             Reading lost = MetricId.LOST_WRITES.read(metrics);
             System.out.printf(

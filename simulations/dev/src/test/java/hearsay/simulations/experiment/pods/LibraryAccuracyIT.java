@@ -1,4 +1,5 @@
 package hearsay.simulations.experiment.pods;
+import hearsay.simulations.scenario.RunPlan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -87,7 +88,7 @@ class LibraryAccuracyIT {
         return LongStream.rangeClosed(1, SEEDS)
                 .mapToDouble(seed ->
                         MetricId.AVAILABILITY.require(
-                                ScenarioRun.monitoredBy(scenario, seed, InvariantMonitor::new)
+                                ScenarioRun.start(RunPlan.of(scenario, seed), ScenarioRun::complete)
                                         .metrics()))
                 .sorted()
                 .toArray()[SEEDS / 2];

@@ -1,4 +1,5 @@
 package hearsay.simulations.experiment.pods;
+import hearsay.simulations.scenario.RunPlan;
 
 import static hearsay.simulations.experiment.pods.OverloadSetting.FAULT_AT_SECOND;
 
@@ -25,7 +26,7 @@ record OverloadComparison(OverloadSetting setting, double plainShare, Recovery p
         // This skips the reruns for the margin, which cannot change a finding at a stated scale of
         // 1.
         var answer =
-                ScenarioRun.monitoredBy(scenario, 1, InvariantMonitor::new)
+                ScenarioRun.start(RunPlan.of(scenario, 1), ScenarioRun::complete)
                         .load()
                         .orElseThrow()
                         .summary();

@@ -1,4 +1,5 @@
 package hearsay.simulations.experiment.pods;
+import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.experiment.pods.SyncSetting.MB;
 
@@ -76,7 +77,7 @@ class PeakMemoryAccuracyIT {
                                 (long) (plain.snapshotSeconds() + plain.loadSeconds() + 10));
         Path file = Files.writeString(directory.resolve("sync.conf"), text);
         RunResult run =
-                ScenarioRun.of(ScenarioFile.read(text, file.toString(), new TreeMap<>()), 1);
+                SeedRuns.of(ScenarioFile.read(text, file.toString(), new TreeMap<>()), 1);
         var comparison =
                 new PeakComparison(
                         data.toString(),

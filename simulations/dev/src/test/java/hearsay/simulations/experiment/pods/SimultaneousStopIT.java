@@ -1,4 +1,5 @@
 package hearsay.simulations.experiment.pods;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -88,7 +89,7 @@ class SimultaneousStopIT {
 
     private static long countPartialSyncs(Scenario scenario) {
         return LongStream.rangeClosed(1, SEED_COUNT)
-                .mapToObj(seed -> ScenarioRun.runRecorded(scenario, seed))
+                .mapToObj(seed -> SeedRuns.recorded(scenario, seed))
                 .flatMap(run -> run.eventLog().entries().stream())
                 .filter(entry -> entry.text().contains("Successful partial resynchronization"))
                 .count();

@@ -1,4 +1,5 @@
 package hearsay.simulations.experiment.pods;
+import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.experiment.pods.SyncSetting.MB;
 
@@ -96,7 +97,7 @@ record SyncComparison(
                                 (long) (baseline.usedMemory() / setting.transferSeconds()),
                                 setting.buffer(),
                                 (long) (PlainSync.ATTEMPTS * (setting.transferSeconds() + 3)));
-        return ScenarioRun.of(ScenarioFile.read(text, "sync.conf", new TreeMap<>()), 1);
+        return SeedRuns.of(ScenarioFile.read(text, "sync.conf", new TreeMap<>()), 1);
     }
 
     private static SyncOutcome outcomeOf(RunResult run) {

@@ -1,4 +1,5 @@
 package hearsay.simulations.deployment.input;
+import hearsay.simulations.runner.SeedRuns;
 
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -397,8 +398,8 @@ class InfoDataReaderTest {
                         "saved.conf",
                         new TreeMap<>(Map.of("world.data.size", "3gb")));
 
-        assertThat(ScenarioRun.of(scenario, 1).doubts().toString()).contains("250 MB/s");
-        assertThat(ScenarioRun.of(changed, 1).doubts().toString()).contains("3.0 GB per shard");
+        assertThat(SeedRuns.of(scenario, 1).doubts().toString()).contains("250 MB/s");
+        assertThat(SeedRuns.of(changed, 1).doubts().toString()).contains("3.0 GB per shard");
     }
 
     @ParameterizedTest

@@ -1,4 +1,5 @@
 package hearsay.simulations.deployment.input;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -157,7 +158,7 @@ class LikeClusterReaderTest {
                         "faults = [{ at = 0s, restart = any replica, version = %s }]"
                                 .formatted(next));
 
-        Answer answer = Answer.of(ScenarioRun.of(scenario, 1));
+        Answer answer = Answer.of(SeedRuns.of(scenario, 1));
 
         assertThat(answer.premises().toString())
                 .contains("a stand-in runs for your Redis " + release);

@@ -1,4 +1,5 @@
 package hearsay.simulations.review.output;
+import hearsay.simulations.runner.SeedRuns;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -79,7 +80,7 @@ public final class ReviewPage {
         if (cachedIndex != null) return cachedIndex;
         Scenario parsed = scenario.parse();
         var data =
-                new RunData(ScenarioRun.runRecorded(parsed, parsed.seed().orElseThrow()), command);
+                new RunData(SeedRuns.recorded(parsed, parsed.seed().orElseThrow()), command);
         var html = new StringWriter();
         Page.write(data.title(), data.summary(), data.json(), false, html);
         replayIndexes.put(scenario, replays.size());

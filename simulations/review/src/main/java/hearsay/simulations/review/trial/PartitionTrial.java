@@ -1,4 +1,5 @@
 package hearsay.simulations.review.trial;
+import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
@@ -27,8 +28,7 @@ public record PartitionTrial(
                         1,
                         "{ kind = counters, rate = 200, clients = %s }".formatted(CLIENT_COUNT));
         RunResult result =
-                ScenarioRun.of(
-                        scenario.parse().with(List.of(Invariants.ACKNOWLEDGED_WRITES.name())), 1);
+                SeedRuns.of(scenario.parse().with(List.of(Invariants.ACKNOWLEDGED_WRITES.name())), 1);
         return new PartitionTrial(
                 failure,
                 (int) MetricId.LOST_WRITES.require(result.metrics()),

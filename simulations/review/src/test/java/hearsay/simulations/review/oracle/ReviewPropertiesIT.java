@@ -1,4 +1,5 @@
 package hearsay.simulations.review.oracle;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -126,7 +127,7 @@ class ReviewPropertiesIT {
                 Failure.of(Failure.Kind.PROCESS, "master", List.of(cluster.masters().getFirst()));
         FailureTrial trial = FailureTrial.run(writer, failure, false, 7);
 
-        RunResult replay = ScenarioRun.of(trial.scenario().parse(), 7);
+        RunResult replay = SeedRuns.of(trial.scenario().parse(), 7);
 
         long crashNanos = firstEventNanos(replay, "crash");
         assertThat((firstEventNanos(replay, "takes-slots") - crashNanos) / 1e6)

@@ -1,4 +1,5 @@
-package hearsay.simulations.report;
+package hearsay.simulations.rerun;
+import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @ComputeOnly
-class SecondRunIT {
+class OwnFixIT {
 
     /// A drain never finishes if the budget allows no eviction.
     @ParameterizedTest
@@ -33,10 +34,6 @@ class SecondRunIT {
                                 .formatted(before, after),
                         "test.conf",
                         new TreeMap<>());
-        var fix = scenario.fix().orElseThrow();
-        var second =
-                new SecondRun(fix, ScenarioRun.of(scenario, 1), ScenarioRun.of(fix.scenario(), 1));
-        assertThat(second.sentences().getFirst())
-                .isEqualTo("A second run with a budget (--set pods=" + after + ") " + effect);
+        assertThat(AdviceFixture.advice(SeedRuns.of(scenario, 1))).contains("A second run with a budget (--set pods=" + after + ") " + effect);
     }
 }
