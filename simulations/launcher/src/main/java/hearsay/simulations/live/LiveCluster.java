@@ -1,4 +1,5 @@
 package hearsay.simulations.live;
+import hearsay.simulations.testbed.Fact;
 
 import hearsay.gossip.model.Health;
 import hearsay.gossip.model.NodeId;
@@ -56,7 +57,8 @@ final class LiveCluster {
     private final Map<String, ProcessCondition> conditions = new LinkedHashMap<>();
     private final Map<String, SortedMap<String, Belief>> lastBeliefs = new LinkedHashMap<>();
     private boolean hasPolled;
-    private SortedSet<String> isolatedNodes = new TreeSet<>();
+    private SortedSet<DirectedLink> loggedCuts = new TreeSet<>();
+private Optional<WorldEvent> healing = Optional.empty();
     private SortedSet<DirectedLink> lastCuts = new TreeSet<>();
     private volatile ClusterOverview overview = new ClusterOverview(List.of());
     private volatile boolean isRemoved;
@@ -257,29 +259,18 @@ final class LiveCluster {
         lastBeliefs.put(name, peerBeliefs);
     }
 
-    /// Logs the nodes that are newly cut off or newly reconnected.
-    private void observe(SortedSet<DirectedLink> cuts, int members, long now) {
-        SortedSet<String> names = findIsolatedNodes(cuts, members);
-        var healed = new TreeSet<>(isolatedNodes);
-        healed.removeAll(names);
-        var newlyCutOff = new TreeSet<>(names);
-        newlyCutOff.removeAll(isolatedNodes);
-        isolatedNodes = names;
-        if (!healed.isEmpty())
-            logEvent(
-                    now,
-                    EventLogEntry.WORLD,
-                    WorldEvent.of(WorldEvent.HEAL, "healed: " + String.join(", ", healed))
-                            .withDetail(WorldEvent.NODES, String.join(" ", healed)));
-        if (!newlyCutOff.isEmpty())
-            logEvent(
-                    now,
-                    EventLogEntry.WORLD,
-                    WorldEvent.of(
-                                    WorldEvent.PARTITION,
-                                    String.join(" ", PartitionManager.describe(cuts)))
-                            .withDetail(WorldEvent.NODES, String.join(" ", newlyCutOff)));
-    }
+    /// Logs a change of the cuts as the end of one partition and the start of the next.
+private void observe(SortedSet<DirectedLink> cuts, int members, long now) {
+if (cuts.equals(loggedCuts)) return;
+loggedCuts = cuts;
+healing.ifPresent(event -> logEvent(now, EventLogEntry.WORLD, event));
+healing = Optional.empty();
+if (cuts.isEmpty()) return;
+SortedSet<String> names = findIsolatedNodes(cuts, members);
+String text = String.join(" ", PartitionManager.describe(cuts));
+logEvent(now, EventLogEntry.WORLD, WorldEvent.of(WorldEvent.PARTITION, text).withDetail(WorldEvent.NODES, String.join(" ", names)));
+healing = Optional.of(WorldEvent.of(WorldEvent.HEAL, "healed: " + String.join(", ", names)).withDetail(WorldEvent.NODES, String.join(" ", names)).with(new Fact.FaultEnded(text)));
+}
 
     /// Returns the nodes that are cut off from most others or, if there are none, all nodes
     /// affected by any cut.

@@ -1,4 +1,6 @@
 package hearsay.simulations.live;
+import hearsay.simulations.serverlog.ServerEvent;
+import hearsay.gossip.eventlog.ClusterLogEvent;
 
 import hearsay.node.port.Log;
 import hearsay.simulations.eventlog.EventLog;
@@ -28,6 +30,9 @@ public final class LogReader {
     private long position;
     private long nanos;
     private long pid;
+
+/// Whether the node has won an election, and its lines do not have the letter of a master yet.
+private boolean isElected;
     private int lineCount;
     private int parsedLineCount;
 
@@ -104,7 +109,19 @@ public final class LogReader {
         var event = ClusterLogParser.parse(line.text());
         if (event.isPresent()) node.logEvent(event.get());
         else node.log(line.level(), line.text());
-    }
+// A new master may not log again for minutes.
+if (event.filter(LogReader::isPromotion).isPresent()) {
+isElected = true;
+node.setRole('M');
+} else if (isElected && ServerEvent.masterOf(line.text()).isPresent()) {
+isElected = false;
+node.setRole('S');
+}
+}
+
+private static boolean isPromotion(ClusterLogEvent event) {
+return event instanceof ClusterLogEvent.ElectionWon || event instanceof ClusterLogEvent.TakeoverAccepted;
+}
 
     /// Tracks the node's role. `C` marks a process that is still starting, or a Redis child process
     /// that writes a snapshot, so it says nothing about the role. A new PID means that the node has
@@ -112,7 +129,8 @@ public final class LogReader {
     private void trackRole(long newPid, char role) {
         if (role == STARTING_ROLE || role == LoggedLine.UNKNOWN_ROLE) return;
         if (pid != 0 && pid != newPid) node.setRole(STARTING_ROLE);
-        pid = newPid;
-        node.setRole(role);
+        isElected &= role != 'M' && pid == newPid;
+pid = newPid;
+if (!isElected) node.setRole(role);
     }
 }

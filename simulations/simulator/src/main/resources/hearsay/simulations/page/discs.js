@@ -120,8 +120,8 @@ export class Discs {
     const belief = this.#run.beliefAt(eyes, node, time);
     const look = { role: "", master: WORLD, colour: this.#colourOf(node, time), badge: "", keys: "" };
     const isSentinel = this.#run.nodes[eyes].kind === "sentinel";
-    // Only a Sentinel's opinion of its master is recorded.
-    if (!belief) return { ...look, condition: isSentinel ? "up" : "unknown", note: isSentinel ? "" : "unknown" };
+    // Only a Sentinel's opinion of its current master is recorded.
+    if (!belief) return { ...look, condition: "unknown", note: isSentinel ? "" : "unknown" };
     const { role, master, health } = belief;
     if (health === "ok") return { ...look, role, master, condition: "up", note: "" };
     const word = health === "fail" ? (isSentinel ? "ODOWN" : "failed") : isSentinel ? "SDOWN" : "suspected";

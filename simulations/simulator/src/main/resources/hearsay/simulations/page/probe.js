@@ -2,7 +2,6 @@
 // again, since an answer may belong to one that was told.
 
 import { chartsOfRedirects } from "hearsay/redirects";
-import { isOff } from "hearsay/run";
 import { colours, shardColour } from "hearsay/theme";
 
 const MOST_LINES = 8;
@@ -66,14 +65,6 @@ function colourOf(run, name) {
 
 const named = (shard) => (shard.name === "0-16383" ? "Keys" : `Keys in slots ${shard.name}`);
 
-// Why no replica takes over, if half of the masters or more are down: the page of a simulated run says the same.
-function sayWhyItStays(run) {
-  const masters = run.nodes.map(({ number }) => run.selfAt(number, run.end)).filter((self) => self?.role === "master" && self.condition !== "removed");
-  const down = masters.filter(isOff).length;
-  if (run.shards.length < 2 || 2 * down < masters.length) return [];
-  return [`No replica can take over: ${down} of ${masters.length} masters are down, and only a majority of them can elect one. Start them again.`];
-}
-
 // One failure stops several shards: while slots have no master, Redis refuses writes to all others too. The shard that
 // waited longest tells of it, not the one that was served again a moment later than the rest.
 function longestOfLastFailure(shards) {
@@ -94,7 +85,7 @@ export function sayHowItIs(run, { clock, lasting }) {
   if (shards.length === 0) return [];
   const out = shards.filter((shard) => shard.isOut && shard.outages.length);
   const waited = Math.max(0, ...out.map((shard) => shard.outages.at(-1)[1] - shard.outages.at(-1)[0]));
-  if (out.length > 1 && out.length === shards.length) return [`No client can write anything, for ${lasting(waited)} now.`, ...sayWhyItStays(run)];
+  if (out.length > 1 && out.length === shards.length) return [`No client can write anything, for ${lasting(waited)} now.`];
   const says = out.map((shard) => `${named(shard)} cannot be written for ${lasting(shard.outages.at(-1)[1] - shard.outages.at(-1)[0])} now.`);
   if (out.length === 0) says.push("Clients are served.");
   const last = longestOfLastFailure(shards);

@@ -197,8 +197,9 @@ export class Run {
   beliefAt(who, about, time) {
     const rows = this.beliefsOf.get(who * 65536 + about);
     if (!rows) return null;
-    const row = rows[Math.max(0, lastUpTo(rows, time))];
-    return row[1] < 0 ? null : this.states[row[1]];
+    // Views are recorded from the end of the boot on, and the first one stands for the boot too.
+    const row = rows[lastUpTo(rows, Math.max(time, this.selvesOf[who][0]?.[0] ?? time))];
+    return !row || row[1] < 0 ? null : this.states[row[1]];
   }
 
   // Since when it has held a node for as ill as it does now.
