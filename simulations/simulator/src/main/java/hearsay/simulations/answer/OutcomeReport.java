@@ -117,6 +117,7 @@ world = scenario.world();
     private void reportDetails() {
         if (recovery().areDetails()) recovery().sentences().forEach(this::addSentence);
         guarantees().stream().filter(this::isMinor).forEach(this::reportGuarantee);
+reportLostShare();
 
         runs.stream()
                 .filter(run -> run.lost().orElse(0) > 0 && run.emptyRestarts().isEmpty())
@@ -413,26 +414,20 @@ if (all.size() == 1) alarms.forEach(this::addSentence);
             return;
         }
         RunSummary worst = worst(lossyRuns, lost);
-        String writes =
-                String.format(
-                        Locale.ROOT,
-                        "%,.0f of %,.0f acknowledged writes",
-                        lost.applyAsDouble(worst),
-                        worst.acknowledgedWrites().orElse(0));
-        if (all.size() == 1) addSentence(writes + " were lost.");
-        else
-            addSentence(
-                    runCountPrefix(lossyRuns.size(), all.size())
-                            + "acknowledged writes were lost: at worst "
-                            + writes
-                            + ", with seed "
-                            + worst.seed()
-                            + ".");
         worst.firstUndone().ifPresent(write -> addSentence(describeUndone(write, worst)));
         reportLossCauses(lossyRuns, worst);
     }
 
-    private String describeUndone(OtherWrites.Lost write, RunSummary run) {
+    /// The headline has the number of lost writes, so their share is a detail.
+private void reportLostShare() {
+List<RunSummary> lossyRuns = all.stream().filter(run -> run.lost().orElse(0) > 0).toList();
+if (lossyRuns.isEmpty()) return;
+RunSummary worst = worst(lossyRuns, run -> run.lost().orElse(0));
+String writes = String.format(Locale.ROOT, "%,.0f of %,.0f acknowledged writes", worst.lost().orElse(0), worst.acknowledgedWrites().orElse(0));
+addSentence(all.size() == 1 ? writes + " were lost." : "%sacknowledged writes were lost: at worst %s, with seed %s.".formatted(runCountPrefix(lossyRuns.size(), all.size()), writes, worst.seed()));
+}
+
+private String describeUndone(OtherWrites.Lost write, RunSummary run) {
         return "%sthe %s on %s was undone."
                 .formatted(
                         all.size() == 1 ? "" : "With seed %s, ".formatted(run.seed()),

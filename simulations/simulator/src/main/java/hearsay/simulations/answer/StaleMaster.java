@@ -60,8 +60,7 @@ record StaleMaster(String node, boolean wasPartitioned, long writes, boolean ack
                 .formatted(
                         node,
                         acknowledgedAll
-                                ? "them"
-                                : "at least " + Unit.COUNT.format(writes) + " of them",
+                                ? "the lost writes" : "at least " + Unit.COUNT.format(writes) + " of the lost writes",
                         wasPartitioned ? "cut off" : "replaced");
     }
 }

@@ -106,11 +106,11 @@ public final class RunJournal {
             List<Boolean> areReal = servers.initial().stream().map(Optional::isPresent).toList();
             String scenario =
                     ScenarioFormatter.contentOf(variant.scenario().withoutCriteria())
-                            + variant.runtime();
+                            + variant.runtime() + areReal;
             keys.add(
                     new Key(
                             Fingerprint.ofText(scenario),
-                            Fingerprint.ofText(shared + areReal + contentByPaths.get(paths))));
+                            Fingerprint.ofText(shared + contentByPaths.get(paths))));
         }
     }
 
@@ -132,7 +132,8 @@ public final class RunJournal {
             } catch (IOException _) {
                 damagedCount++;
             }
-        } else if (keys.stream().anyMatch(own -> own.scenario.equals(key.scenario))) {
+        } else if (keys.stream().noneMatch(own -> own.programs.equals(key.programs))) {
+// Another build may write the same scenario in other words, so its key says nothing.
             otherBuildCount++;
         }
     }
