@@ -1,5 +1,4 @@
 package hearsay.simulations.claim;
-import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.binary.ServerException;
@@ -12,13 +11,13 @@ import hearsay.simulations.pattern.SessionLine;
 import hearsay.simulations.runner.Experiment;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.runner.Variant;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

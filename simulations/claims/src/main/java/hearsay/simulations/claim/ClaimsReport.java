@@ -1,5 +1,4 @@
 package hearsay.simulations.claim;
-import hearsay.simulations.runner.SeedRuns;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -9,8 +8,8 @@ import hearsay.simulations.claim.metric.MetricQuery;
 import hearsay.simulations.page.Page;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.pattern.SessionLine;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.EnumMap;

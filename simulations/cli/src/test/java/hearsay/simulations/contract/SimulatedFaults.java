@@ -1,6 +1,4 @@
 package hearsay.simulations.contract;
-import hearsay.simulations.scenario.RunPlan;
-import java.util.List;
 
 import hearsay.node.link.Links;
 import hearsay.simulations.fault.Fault;
@@ -8,6 +6,7 @@ import hearsay.simulations.helpers.contract.ContractCluster;
 import hearsay.simulations.helpers.contract.FaultContract;
 import hearsay.simulations.helpers.contract.SimulatedWire;
 import hearsay.simulations.helpers.contract.Wire;
+import hearsay.simulations.scenario.RunPlan;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
@@ -15,6 +14,7 @@ import hearsay.simulations.simulated.SimulatedTestbed;
 import hearsay.simulations.syntax.FaultRequest;
 import hearsay.simulations.world.World;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -35,7 +35,13 @@ abstract class SimulatedFaults extends FaultContract {
                                 ContractCluster.TOPOLOGY.timeout().toSeconds(),
                                 surroundings(keyword));
         var _ =
-                ScenarioRun.start(RunPlan.of(withServers(ScenarioFile.read(text, "contract", new TreeMap<>())).with(List.<String>of()), 1), run -> { var world = run.takeOver();
+                ScenarioRun.start(
+                        RunPlan.of(
+                                withServers(ScenarioFile.read(text, "contract", new TreeMap<>()))
+                                        .with(List.<String>of()),
+                                1),
+                        run -> {
+                            var world = run.takeOver();
                             test.accept(new SimulatedCluster(world));
                             return true;
                         });

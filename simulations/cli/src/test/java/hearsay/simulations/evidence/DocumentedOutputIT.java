@@ -1,13 +1,12 @@
 package hearsay.simulations.evidence;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.Launcher;
 import hearsay.simulations.console.Terminal;
 import hearsay.simulations.eventlog.EventLogFormatter;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Soak;
 import java.io.File;

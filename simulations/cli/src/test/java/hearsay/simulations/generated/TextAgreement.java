@@ -115,9 +115,12 @@ record TextAgreement(Answer answer, Findings findings) {
     }
 
     private void checkFailovers() {
-        boolean hasSentence = Pattern.compile("[Aa] replica takes over").matcher(answer.text()).find();
+        boolean hasSentence =
+                Pattern.compile("[Aa] replica takes over").matcher(answer.text()).find();
         boolean isInTimeline =
-                Pattern.compile("replaced \\d+ as master|became a master").matcher(answer.text()).find();
+                Pattern.compile("replaced \\d+ as master|became a master")
+                        .matcher(answer.text())
+                        .find();
         require(
                 "failover in text and JSON",
                 count("failovers") > 0 ? hasSentence || isInTimeline : !hasSentence);
@@ -173,7 +176,8 @@ record TextAgreement(Answer answer, Findings findings) {
         if (!holds)
             findings.report(
                     kind,
-                    answer.text().lines()
+                    answer.text()
+                            .lines()
                             .filter(line -> line.matches("[A-Z0-9].*"))
                             .collect(Collectors.joining(" ")));
     }

@@ -1,16 +1,14 @@
 package hearsay.simulations.generated;
-import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.answer.TimelineText;
-import hearsay.simulations.timeline.Span;
-import hearsay.simulations.answer.Line;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.answer.Line;
+import hearsay.simulations.answer.TimelineText;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioFile;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.syntax.InvalidScenarioException;
-import hearsay.simulations.timeline.Timeline;
+import hearsay.simulations.timeline.Span;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Randomized;
@@ -73,7 +71,9 @@ class TimelineOracleIT {
             if (draft.has("like|places")) continue;
             try {
                 assertComplete(
-                        SeedRuns.of(ScenarioFile.read(draft.toString(), "drawn.conf", new TreeMap<>()), seed));
+                        SeedRuns.of(
+                                ScenarioFile.read(draft.toString(), "drawn.conf", new TreeMap<>()),
+                                seed));
                 done++;
             } catch (InvalidScenarioException _) {
                 // The generator draws some invalid combinations.
@@ -83,8 +83,9 @@ class TimelineOracleIT {
 
     private static void assertComplete(RunResult result) {
         List<Span<?>> changes = result.service().changes();
-for (var entry : result.eventLog().entries())
-if (entry.nanos() >= result.shards().startNanos() && entry.nanos() < result.shards().healedNanos()
+        for (var entry : result.eventLog().entries())
+            if (entry.nanos() >= result.shards().startNanos()
+                    && entry.nanos() < result.shards().healedNanos()
                     && entry.type().matches("start|becomes-master|partition|state-fail"))
                 assertThat(changes)
                         .as("%s", entry)

@@ -1,5 +1,4 @@
 package hearsay.simulations.launch;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,9 +6,9 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
 import hearsay.simulations.Launcher;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioFile;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -54,7 +53,8 @@ class SweepIT {
     }
 
     private static RunResult run(String extraText) {
-        return SeedRuns.of(ScenarioFile.read(withDefaults(extraText), "test.conf", new TreeMap<>()), 1);
+        return SeedRuns.of(
+                ScenarioFile.read(withDefaults(extraText), "test.conf", new TreeMap<>()), 1);
     }
 
     @ParameterizedTest

@@ -1,5 +1,4 @@
 package hearsay.simulations.launch;
-import hearsay.simulations.runner.SeedRuns;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,8 +13,8 @@ import hearsay.simulations.junit.ClusterOptions;
 import hearsay.simulations.live.LiveSite;
 import hearsay.simulations.process.LaunchedClusterView;
 import hearsay.simulations.process.StateFile;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.ScenarioFile;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.net.URI;

@@ -1,11 +1,11 @@
 package hearsay.simulations.rules;
-import hearsay.simulations.scenario.RunPlan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.gossip.rules.CustomRules;
 import hearsay.rules.ProtocolRules;
 import hearsay.sentinel.rules.CustomSentinelRules;
+import hearsay.simulations.scenario.RunPlan;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.usercode.UserClasses;
@@ -138,6 +138,11 @@ class EveryRuleIT {
                 workloads = [{ kind = counters, clients = 2, rate = 10, timeout = 100ms }]
                 """;
         var end = Duration.ofSeconds(text.startsWith(CLUSTER) ? 16 : 28);
-        return ScenarioRun.start(RunPlan.of(ScenarioFile.read(head + text, "test.conf", new TreeMap<>(Map.of("rules", rules))), 1), run -> run.hashBefore(end));
+        return ScenarioRun.start(
+                RunPlan.of(
+                        ScenarioFile.read(
+                                head + text, "test.conf", new TreeMap<>(Map.of("rules", rules))),
+                        1),
+                run -> run.hashBefore(end));
     }
 }

@@ -1,12 +1,11 @@
 package hearsay.simulations.benchmark;
-import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.console.Table;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.statistics.Sample;
 import hearsay.simulations.world.World;
 import java.time.Duration;

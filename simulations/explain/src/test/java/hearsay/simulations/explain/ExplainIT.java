@@ -1,5 +1,4 @@
 package hearsay.simulations.explain;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,8 +7,8 @@ import hearsay.simulations.check.MetricId;
 import hearsay.simulations.explain.cause.Example;
 import hearsay.simulations.helpers.Browser;
 import hearsay.simulations.preload.PreloadedProgram;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Soak;

@@ -1,5 +1,4 @@
 package hearsay.simulations.explain;
-import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.node.port.Log;
 import hearsay.simulations.belief.ProcessCondition;
@@ -8,10 +7,10 @@ import hearsay.simulations.check.LostWrites;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.LogLine;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.serverlog.LoggedLine;
 import hearsay.simulations.syntax.FaultFormatter;
 import java.io.Serializable;

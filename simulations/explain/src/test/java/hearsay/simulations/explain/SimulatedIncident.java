@@ -1,5 +1,4 @@
 package hearsay.simulations.explain;
-import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.check.LostWrites;
@@ -7,10 +6,10 @@ import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.explain.cause.Cause;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioFile;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;

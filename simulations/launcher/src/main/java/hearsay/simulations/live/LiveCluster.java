@@ -1,5 +1,4 @@
 package hearsay.simulations.live;
-import hearsay.simulations.testbed.Fact;
 
 import hearsay.gossip.model.Health;
 import hearsay.gossip.model.NodeId;
@@ -25,6 +24,7 @@ import hearsay.simulations.process.PartitionManager;
 import hearsay.simulations.process.PrimaryProcess;
 import hearsay.simulations.process.StateFile;
 import hearsay.simulations.reshard.ClusterNodesLine;
+import hearsay.simulations.testbed.Fact;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,7 +58,7 @@ final class LiveCluster {
     private final Map<String, SortedMap<String, Belief>> lastBeliefs = new LinkedHashMap<>();
     private boolean hasPolled;
     private SortedSet<DirectedLink> loggedCuts = new TreeSet<>();
-private Optional<WorldEvent> healing = Optional.empty();
+    private Optional<WorldEvent> healing = Optional.empty();
     private SortedSet<DirectedLink> lastCuts = new TreeSet<>();
     private volatile ClusterOverview overview = new ClusterOverview(List.of());
     private volatile boolean isRemoved;
@@ -260,17 +260,25 @@ private Optional<WorldEvent> healing = Optional.empty();
     }
 
     /// Logs a change of the cuts as the end of one partition and the start of the next.
-private void observe(SortedSet<DirectedLink> cuts, int members, long now) {
-if (cuts.equals(loggedCuts)) return;
-loggedCuts = cuts;
-healing.ifPresent(event -> logEvent(now, EventLogEntry.WORLD, event));
-healing = Optional.empty();
-if (cuts.isEmpty()) return;
-SortedSet<String> names = findIsolatedNodes(cuts, members);
-String text = String.join(" ", PartitionManager.describe(cuts));
-logEvent(now, EventLogEntry.WORLD, WorldEvent.of(WorldEvent.PARTITION, text).withDetail(WorldEvent.NODES, String.join(" ", names)));
-healing = Optional.of(WorldEvent.of(WorldEvent.HEAL, "healed: " + String.join(", ", names)).withDetail(WorldEvent.NODES, String.join(" ", names)).with(new Fact.FaultEnded(text)));
-}
+    private void observe(SortedSet<DirectedLink> cuts, int members, long now) {
+        if (cuts.equals(loggedCuts)) return;
+        loggedCuts = cuts;
+        healing.ifPresent(event -> logEvent(now, EventLogEntry.WORLD, event));
+        healing = Optional.empty();
+        if (cuts.isEmpty()) return;
+        SortedSet<String> names = findIsolatedNodes(cuts, members);
+        String text = String.join(" ", PartitionManager.describe(cuts));
+        logEvent(
+                now,
+                EventLogEntry.WORLD,
+                WorldEvent.of(WorldEvent.PARTITION, text)
+                        .withDetail(WorldEvent.NODES, String.join(" ", names)));
+        healing =
+                Optional.of(
+                        WorldEvent.of(WorldEvent.HEAL, "healed: " + String.join(", ", names))
+                                .withDetail(WorldEvent.NODES, String.join(" ", names))
+                                .with(new Fact.FaultEnded(text)));
+    }
 
     /// Returns the nodes that are cut off from most others or, if there are none, all nodes
     /// affected by any cut.

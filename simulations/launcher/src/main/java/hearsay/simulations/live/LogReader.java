@@ -1,12 +1,12 @@
 package hearsay.simulations.live;
-import hearsay.simulations.serverlog.ServerEvent;
-import hearsay.gossip.eventlog.ClusterLogEvent;
 
+import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.node.port.Log;
 import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.serverlog.ClusterLogParser;
 import hearsay.simulations.serverlog.LoggedLine;
+import hearsay.simulations.serverlog.ServerEvent;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -31,8 +31,9 @@ public final class LogReader {
     private long nanos;
     private long pid;
 
-/// Whether the node has won an election, and its lines do not have the letter of a master yet.
-private boolean isElected;
+    /// Whether the node has won an election, and its lines do not have the letter of a master yet.
+    private boolean isElected;
+
     private int lineCount;
     private int parsedLineCount;
 
@@ -109,19 +110,20 @@ private boolean isElected;
         var event = ClusterLogParser.parse(line.text());
         if (event.isPresent()) node.logEvent(event.get());
         else node.log(line.level(), line.text());
-// A new master may not log again for minutes.
-if (event.filter(LogReader::isPromotion).isPresent()) {
-isElected = true;
-node.setRole('M');
-} else if (isElected && ServerEvent.masterOf(line.text()).isPresent()) {
-isElected = false;
-node.setRole('S');
-}
-}
+        // A new master may not log again for minutes.
+        if (event.filter(LogReader::isPromotion).isPresent()) {
+            isElected = true;
+            node.setRole('M');
+        } else if (isElected && ServerEvent.masterOf(line.text()).isPresent()) {
+            isElected = false;
+            node.setRole('S');
+        }
+    }
 
-private static boolean isPromotion(ClusterLogEvent event) {
-return event instanceof ClusterLogEvent.ElectionWon || event instanceof ClusterLogEvent.TakeoverAccepted;
-}
+    private static boolean isPromotion(ClusterLogEvent event) {
+        return event instanceof ClusterLogEvent.ElectionWon
+                || event instanceof ClusterLogEvent.TakeoverAccepted;
+    }
 
     /// Tracks the node's role. `C` marks a process that is still starting, or a Redis child process
     /// that writes a snapshot, so it says nothing about the role. A new PID means that the node has
@@ -130,7 +132,7 @@ return event instanceof ClusterLogEvent.ElectionWon || event instanceof ClusterL
         if (role == STARTING_ROLE || role == LoggedLine.UNKNOWN_ROLE) return;
         if (pid != 0 && pid != newPid) node.setRole(STARTING_ROLE);
         isElected &= role != 'M' && pid == newPid;
-pid = newPid;
-if (!isElected) node.setRole(role);
+        pid = newPid;
+        if (!isElected) node.setRole(role);
     }
 }

@@ -1,14 +1,13 @@
 package hearsay.simulations.workers;
-import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.runner.Exploration.Probe;
 import hearsay.simulations.runner.LocalExplorer;
 import hearsay.simulations.runner.LocalSeedRunner;
 import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.runner.WorldPool;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -1,6 +1,4 @@
 package hearsay.simulations.hosts;
-import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.kubernetes.Probe;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -11,13 +9,14 @@ import akka.Done;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import com.typesafe.config.ConfigFactory;
 import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.kubernetes.Probe;
 import hearsay.simulations.runner.Exploration;
 import hearsay.simulations.runner.LocalExplorer;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.ScenarioFormatter;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.sim.RemoteCampaignOptions;
 import hearsay.simulations.sim.SeedProgressBar;
 import hearsay.simulations.sim.ServerOption;

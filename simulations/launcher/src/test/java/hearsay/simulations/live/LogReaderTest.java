@@ -55,20 +55,23 @@ class LogReaderTest {
     }
 
     @Test
-void promotion_is_dated_by_the_election_and_not_by_the_next_line_of_the_master() throws Exception {
-var reader = newReader(Files.size(file));
-reader.begin(false);
-append("1:S 20 Nov 2026 16:15:37.312 * Failover election won: I'm the new master.\n");
-append("1:S 20 Nov 2026 16:15:37.313 # Cluster state changed: ok\n");
-append("1:S 20 Nov 2026 16:19:00.000 * Connecting to MASTER 127.0.0.1:7000\n");
-reader.read();
+    void promotion_is_dated_by_the_election_and_not_by_the_next_line_of_the_master()
+            throws Exception {
+        var reader = newReader(Files.size(file));
+        reader.begin(false);
+        append("1:S 20 Nov 2026 16:15:37.312 * Failover election won: I'm the new master.\n");
+        append("1:S 20 Nov 2026 16:15:37.313 # Cluster state changed: ok\n");
+        append("1:S 20 Nov 2026 16:19:00.000 * Connecting to MASTER 127.0.0.1:7000\n");
+        reader.read();
 
-assertThat(formatEvents(reader)).containsOnlyOnce("5.312  7003      becomes-master").containsOnlyOnce("208.000  7003      becomes-replica");
-assertThat(reader.entries()).filteredOn(entry -> entry.is("becomes-replica")).hasSize(2);
-}
+        assertThat(formatEvents(reader))
+                .containsOnlyOnce("5.312  7003      becomes-master")
+                .containsOnlyOnce("208.000  7003      becomes-replica");
+        assertThat(reader.entries()).filteredOn(entry -> entry.is("becomes-replica")).hasSize(2);
+    }
 
-@Test
-void parses_old_redis_lines_without_node_names() throws Exception {
+    @Test
+    void parses_old_redis_lines_without_node_names() throws Exception {
         var reader = newReader(Files.size(file));
         append(
                 "1:M 20 Nov 2026 16:15:34.000 * Marking node %s as failing (quorum reached).\n"

@@ -42,17 +42,18 @@ public record EventLogEntry(
     }
 
     /// Returns the value of a detail; empty if it has none of that name and type.
-public <T> Optional<T> detail(String name, Class<T> type) {
-    for (var detail : details())
-        if (detail.name().equals(name) && type.isInstance(detail.value())) return Optional.of(type.cast(detail.value()));
-    return Optional.empty();
-}
+    public <T> Optional<T> detail(String name, Class<T> type) {
+        for (var detail : details())
+            if (detail.name().equals(name) && type.isInstance(detail.value()))
+                return Optional.of(type.cast(detail.value()));
+        return Optional.empty();
+    }
 
-public boolean has(String detail, Object value) {
-    return details().contains(new EntryContent.Detail(detail, value));
-}
+    public boolean has(String detail, Object value) {
+        return details().contains(new EntryContent.Detail(detail, value));
+    }
 
-public boolean is(String type) {
+    public boolean is(String type) {
         return type().equals(type);
     }
 

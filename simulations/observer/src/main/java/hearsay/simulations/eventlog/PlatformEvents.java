@@ -2,7 +2,6 @@ package hearsay.simulations.eventlog;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /// The types and details of the events about data size, names and Kubernetes. Their source is the
 /// node, except where noted.
@@ -104,6 +103,4 @@ public final class PlatformEvents {
                     ROLLOUT);
 
     private PlatformEvents() {}
-
-    
 }

@@ -1,15 +1,17 @@
 package hearsay.simulations.timeline;
-import java.util.Set;
-import hearsay.simulations.serverlog.ServerEvent;
-import java.util.Map;
-import hearsay.node.port.Log;
-import hearsay.node.config.HostPort;
-import java.util.HashSet;
-import java.util.HashMap;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.timeline.StateKind.Aspect;
 
-/// The part of the [StateReader] that follows each replica's link, from its own log and its master's.
+import hearsay.node.config.HostPort;
+import hearsay.node.port.Log;
+import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.serverlog.ServerEvent;
+import hearsay.simulations.timeline.StateKind.Aspect;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/// The part of the [StateReader] that follows each replica's link, from its own log and its
+/// master's.
 final class LinkReader {
     private final States states;
 
@@ -49,7 +51,9 @@ final class LinkReader {
                 if (!(link instanceof State.LinkDown)) loseLink();
             }
             case PSYNC_SENT -> onSyncRequest(node, sentRequests);
-            case SYNC_REQUESTED -> ServerEvent.replicaOf(line).ifPresent(replica -> onSyncRequest(replica, acceptedRequests));
+            case SYNC_REQUESTED ->
+                    ServerEvent.replicaOf(line)
+                            .ifPresent(replica -> onSyncRequest(replica, acceptedRequests));
             case FULL_SYNC_STARTED -> {
                 if (link instanceof State.Syncing) states.end(nanos, node, Aspect.LINK);
                 enter(new State.Syncing(masterOf(node)));
@@ -59,7 +63,8 @@ final class LinkReader {
                 // A master logs the request before it knows that no snapshot is needed.
                 if (link instanceof State.Waiting) states.retract(node, Aspect.LINK);
                 // A dual-channel sync continues the stream while its snapshot is on the way.
-                if (!(link instanceof State.Syncing)) enter(new State.PartiallySynced(masterOf(node)));
+                if (!(link instanceof State.Syncing))
+                    enter(new State.PartiallySynced(masterOf(node)));
             }
             case REPLICA_TIMED_OUT -> drop(line, State.Drop.TIMEOUT);
             case REPLICA_OVERFLOWED -> {
@@ -73,7 +78,8 @@ final class LinkReader {
             }
             default -> {
                 ServerEvent.masterOf(line).ifPresent(this::follow);
-                if (link instanceof State.LinkDown down && entry.level() == Log.Level.WARNING) countError(down, line);
+                if (link instanceof State.LinkDown down && entry.level() == Log.Level.WARNING)
+                    countError(down, line);
             }
         }
     }
@@ -81,11 +87,11 @@ final class LinkReader {
     private void follow(HostPort address) {
         String master = Integer.toString(address.port());
         if (masterOf(node).equals(master)) {
-states.amend(node, new State.Replica(master, address.host()));
-return;
-}
-enter(new State.Replica(master, address.host()));
-loseLink();
+            states.amend(node, new State.Replica(master, address.host()));
+            return;
+        }
+        enter(new State.Replica(master, address.host()));
+        loseLink();
     }
 
     /// A replica waits once both ends have logged its request. Real logs have no order within a
@@ -95,7 +101,8 @@ loseLink();
         if (!sentRequests.contains(replica) || !acceptedRequests.contains(replica)) return;
         sentRequests.remove(replica);
         acceptedRequests.remove(replica);
-        if (states.get(replica, Aspect.LINK) instanceof State.LinkDown) states.enter(nanos, replica, new State.Waiting(masterOf(replica)));
+        if (states.get(replica, Aspect.LINK) instanceof State.LinkDown)
+            states.enter(nanos, replica, new State.Waiting(masterOf(replica)));
     }
 
     /// A promoted replica logs the loss of its link too.
@@ -103,8 +110,8 @@ loseLink();
         String master = masterOf(node);
         if (master.isEmpty()) return;
         errors.remove(node);
-        if (!(states.get(node, Aspect.LINK) instanceof State.LinkDown down && down.peer().equals(master)))
-            enter(new State.LinkDown(master, ""));
+        if (!(states.get(node, Aspect.LINK) instanceof State.LinkDown down
+                && down.peer().equals(master))) enter(new State.LinkDown(master, ""));
     }
 
     /// The warning that a replica logs most often says why its link is down.
@@ -112,7 +119,8 @@ loseLink();
         if (line.endsWith("bye bye...")) return;
         var counts = errors.computeIfAbsent(node, _ -> new HashMap<>());
         int count = counts.merge(line, 1, Integer::sum);
-        if (counts.values().stream().allMatch(other -> other <= count)) states.amend(node, new State.LinkDown(link.peer(), line));
+        if (counts.values().stream().allMatch(other -> other <= count))
+            states.amend(node, new State.LinkDown(link.peer(), line));
     }
 
     private void drop(String line, State.Drop reason) {

@@ -1,10 +1,12 @@
 package hearsay.simulations.timeline;
-import java.util.Map;
-import java.util.Locale;
-import java.util.List;
-import java.util.HashMap;
 
-/// The kinds by which a timeline lists its states. A state lasts until another one of its [Aspect] begins.
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/// The kinds by which a timeline lists its states. A state lasts until another one of its [Aspect]
+/// begins.
 @SuppressWarnings("ImmutableEnumChecker")
 public enum StateKind {
     // spotless:off
@@ -53,9 +55,19 @@ public enum StateKind {
     UNLISTED(         Aspect.NONE);
     // spotless:on
 
-    public enum Aspect { PROCESS, PAUSE, TILT, DATA, DISK, ROLE, LINK, SERVICE,
+    public enum Aspect {
+        PROCESS,
+        PAUSE,
+        TILT,
+        DATA,
+        DISK,
+        ROLE,
+        LINK,
+        SERVICE,
         /// A node has one opinion of each peer.
-        OPINION, SLOT, FAULT,
+        OPINION,
+        SLOT,
+        FAULT,
         /// The state replaces no other.
         NONE
     }
@@ -81,7 +93,16 @@ public enum StateKind {
     /// Returns whether such a state only ends another one.
     public boolean isEnding() {
         return switch (this) {
-            case RESUMED, UNTILTED, LOADED, SAVING, UNLINKED, SERVING, TRUSTS, SLOT_CLOSED, HEALED -> true;
+            case RESUMED,
+                    UNTILTED,
+                    LOADED,
+                    SAVING,
+                    UNLINKED,
+                    SERVING,
+                    TRUSTS,
+                    SLOT_CLOSED,
+                    HEALED ->
+                    true;
             default -> false;
         };
     }

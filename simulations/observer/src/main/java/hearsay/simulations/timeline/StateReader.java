@@ -1,15 +1,9 @@
 package hearsay.simulations.timeline;
-import java.util.Optional;
-import java.util.Objects;
-import hearsay.simulations.serverlog.IncompatibleSnapshotMatcher;
-import hearsay.simulations.eventlog.PlatformEvents.Cause;
-import hearsay.node.proxy.OldConnections;
-import hearsay.simulations.timeline.StateKind.Aspect;
-
 
 import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.gossip.eventlog.LoggedNodeName;
 import hearsay.node.port.Log;
+import hearsay.node.proxy.OldConnections;
 import hearsay.sentinel.model.Milestone;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
@@ -18,34 +12,40 @@ import hearsay.simulations.eventlog.MemberEvent;
 import hearsay.simulations.eventlog.MigrationStateEvent;
 import hearsay.simulations.eventlog.NodeNames;
 import hearsay.simulations.eventlog.PlatformEvents;
+import hearsay.simulations.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.eventlog.SentinelMilestoneEvent;
 import hearsay.simulations.eventlog.SentinelViewEvent;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.serverlog.IncompatibleSnapshotMatcher;
 import hearsay.simulations.serverlog.SentinelLine;
 import hearsay.simulations.serverlog.ServerEvent;
 import hearsay.simulations.testbed.Fact;
 import hearsay.simulations.testbed.FaultEvent;
-import hearsay.simulations.text.Durations;
 import hearsay.simulations.text.SlotText;
+import hearsay.simulations.timeline.StateKind.Aspect;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Folds the entries of an event log into spans, in any runtime.
 final class StateReader {
-    private static final Pattern SET_SLOT = Pattern.compile("(?i)\\s*CLUSTER\\s+SETSLOT\\s+(\\d{1,5})\\s+(\\w+)\\s*(\\S*)");
+    private static final Pattern SET_SLOT =
+            Pattern.compile("(?i)\\s*CLUSTER\\s+SETSLOT\\s+(\\d{1,5})\\s+(\\w+)\\s*(\\S*)");
 
     /// The span of a slower command begins when it was sent, and lasts until the reply.
     private static final long SLOW_REPLY_NANOS = 1_000_000_000;
 
     /// The keys of the states that outlast a process.
-    private static final Set<?> LASTING = Set.of(State.Unready.class, State.Deleted.class, State.NewIdentity.class);
+    private static final Set<?> LASTING =
+            Set.of(State.Unready.class, State.Deleted.class, State.NewIdentity.class);
 
     private final States states = new States();
     private final LinkReader links = new LinkReader(states);
@@ -71,7 +71,8 @@ final class StateReader {
     static List<Span<?>> read(List<EventLogEntry> entries, NodeNames names) {
         var reader = new StateReader(names);
         for (EventLogEntry entry : entries)
-            if (entry.fact() instanceof Fact.FaultEnded(String start)) reader.endingFaults.add(start);
+            if (entry.fact() instanceof Fact.FaultEnded(String start))
+                reader.endingFaults.add(start);
         entries.forEach(reader::onEntry);
         return reader.states.spans();
     }
@@ -106,7 +107,11 @@ final class StateReader {
                 end(State.Deleted.class);
                 enter(new State.Up());
             }
-            case WorldEvent.PAUSE -> enter(cause.isPresent() ? new State.Stalled(cause.get(), nanosIn(entry)) : new State.Paused());
+            case WorldEvent.PAUSE ->
+                    enter(
+                            cause.isPresent()
+                                    ? new State.Stalled(cause.get(), nanosIn(entry))
+                                    : new State.Paused());
             case WorldEvent.RESUME -> enter(new State.Resumed());
             case PlatformEvents.LOADING -> enter(new State.Loading());
             case PlatformEvents.SERVING, PlatformEvents.SYNCING -> enter(new State.Loaded());
@@ -116,14 +121,20 @@ final class StateReader {
                 end(State.NewIdentity.class);
             }
             case WorldEvent.PROMOTED -> {
-                enter(new State.GotAddress(entry.detail("oldConnections", OldConnections.class).orElse(OldConnections.CLOSE)));
+                enter(
+                        new State.GotAddress(
+                                entry.detail("oldConnections", OldConnections.class)
+                                        .orElse(OldConnections.CLOSE)));
                 enter(new State.Elected());
             }
             case EventNames.HANDS_OVER -> handOver();
             case EventNames.GIVES_UP -> abandonOrder();
-            case WorldEvent.PARTITION, WorldEvent.HEAL, WorldEvent.FAULT, WorldEvent.OPERATOR -> onFault(entry);
-            case WorldEvent.UPGRADE -> enter(new State.Upgraded(textIn(entry, WorldEvent.VERSION), entry.text()));
-            case WorldEvent.UPGRADE_STOPS -> enter(new State.UpgradeStopped(nodesIn(entry), entry.text()));
+            case WorldEvent.PARTITION, WorldEvent.HEAL, WorldEvent.FAULT, WorldEvent.OPERATOR ->
+                    onFault(entry);
+            case WorldEvent.UPGRADE ->
+                    enter(new State.Upgraded(textIn(entry, WorldEvent.VERSION), entry.text()));
+            case WorldEvent.UPGRADE_STOPS ->
+                    enter(new State.UpgradeStopped(nodesIn(entry), entry.text()));
             case WorldEvent.HALF_REPLACED -> enter(new State.FileHalfReplaced(entry.text()));
             default -> onPlatformEvent(entry, cause);
         }
@@ -137,17 +148,31 @@ final class StateReader {
                 end(State.Deleted.class);
                 begin(new State.Deleted(cause.orElseThrow()));
             }
-            case PlatformEvents.POD_CREATED -> enter(new State.Created(
-                    textIn(entry, PlatformEvents.ADDRESS), entry.has(PlatformEvents.HAS_NEW_ADDRESS, true),
-                    entry.has(PlatformEvents.HAS_EMPTY_VOLUME, true), textIn(entry, PlatformEvents.FORMER_OWNER), entry.text()));
-            case PlatformEvents.PROBE_KILL -> enter(new State.ProbeKill(textIn(entry, PlatformEvents.PROBE), entry.text().contains("-BUSY"), entry.text()));
-            case PlatformEvents.GRACE_PERIOD_OVER -> enter(new State.GracePeriodOver(nanosIn(entry)));
+            case PlatformEvents.POD_CREATED ->
+                    enter(
+                            new State.Created(
+                                    textIn(entry, PlatformEvents.ADDRESS),
+                                    entry.has(PlatformEvents.HAS_NEW_ADDRESS, true),
+                                    entry.has(PlatformEvents.HAS_EMPTY_VOLUME, true),
+                                    textIn(entry, PlatformEvents.FORMER_OWNER),
+                                    entry.text()));
+            case PlatformEvents.PROBE_KILL ->
+                    enter(
+                            new State.ProbeKill(
+                                    textIn(entry, PlatformEvents.PROBE),
+                                    entry.text().contains("-BUSY"),
+                                    entry.text()));
+            case PlatformEvents.GRACE_PERIOD_OVER ->
+                    enter(new State.GracePeriodOver(nanosIn(entry)));
             case PlatformEvents.CONTAINER_RESTARTED -> enter(new State.ContainerRestarted());
             case PlatformEvents.EVICTION_REFUSED -> enter(new State.EvictionRefused(entry.text()));
             case PlatformEvents.ROLLOUT -> onRollout(entry, cause.orElseThrow());
-            case PlatformEvents.STALE_NAME -> enter(new State.StaleName(textIn(entry, PlatformEvents.NAME), cause.orElseThrow()));
+            case PlatformEvents.STALE_NAME ->
+                    enter(
+                            new State.StaleName(
+                                    textIn(entry, PlatformEvents.NAME), cause.orElseThrow()));
             case PlatformEvents.BACK_OFF -> enter(new State.BackOff(entry.text()));
-case WorldEvent.SERVICE -> enter(new State.Noted(entry.text()));
+            case WorldEvent.SERVICE -> enter(new State.Noted(entry.text()));
             default -> {}
         }
     }
@@ -166,7 +191,10 @@ case WorldEvent.SERVICE -> enter(new State.Noted(entry.text()));
     private void assumeRole(String master) {
         long before = -1;
         states.enter(before, subject, new State.Up());
-        states.enter(before, subject, master.isEmpty() ? new State.InitialMaster() : new State.Replica(master, ""));
+        states.enter(
+                before,
+                subject,
+                master.isEmpty() ? new State.InitialMaster() : new State.Replica(master, ""));
         if (!master.isEmpty()) states.enter(before, subject, new State.FullySynced(master));
     }
 
@@ -179,7 +207,8 @@ case WorldEvent.SERVICE -> enter(new State.Noted(entry.text()));
     private void onFault(EventLogEntry entry) {
         String quote = names.replaceIds(entry.text());
         switch (entry.fact()) {
-            case Fact.FaultEnded(String start) -> states.enter(nanos, subject, start, new State.Healed(quote));
+            case Fact.FaultEnded(String start) ->
+                    states.enter(nanos, subject, start, new State.Healed(quote));
             case Fact.SlotsMoving(int first, int last) -> {
                 end(State.NewIdentity.class);
                 enterSlot(List.of(first, last), new State.Migrating(first, last, subject));
@@ -188,17 +217,28 @@ case WorldEvent.SERVICE -> enter(new State.Noted(entry.text()));
                 enterSlot(List.of(first, last), new State.SlotClosed());
                 enter(new State.Migrated(first, last));
             }
-            case Fact.Kind kind when kind == Fact.Kind.ADDRESS_CHANGED -> enter(new State.Readdressed(quote));
-            case Fact fact when entry.is(WorldEvent.PARTITION) || endingFaults.contains(entry.text()) -> {
+            case Fact.Kind kind when kind == Fact.Kind.ADDRESS_CHANGED ->
+                    enter(new State.Readdressed(quote));
+            case Fact fact
+                    when entry.is(WorldEvent.PARTITION) || endingFaults.contains(entry.text()) -> {
                 List<Integer> others = fact instanceof Fact.LinksCut cut ? cut.others() : List.of();
-                states.enter(nanos, subject, entry.text(), new State.Impaired(quote, nodesIn(entry), entry.is(WorldEvent.PARTITION), others));
+                states.enter(
+                        nanos,
+                        subject,
+                        entry.text(),
+                        new State.Impaired(
+                                quote, nodesIn(entry), entry.is(WorldEvent.PARTITION), others));
             }
             default -> {
                 var exchange = entry.detail(FaultEvent.REPLY, FaultEvent.Exchange.class);
                 if (exchange.isPresent()) onReply(exchange.get());
                 // The exit that follows is the change that matters.
                 else if (quote.equals(FaultEvent.SIGTERM)) enter(new State.Noted(quote));
-                else enter(new State.Action(quote, entry.is(WorldEvent.FAULT) ? nodesIn(entry) : List.of()));
+                else
+                    enter(
+                            new State.Action(
+                                    quote,
+                                    entry.is(WorldEvent.FAULT) ? nodesIn(entry) : List.of()));
             }
         }
     }
@@ -206,10 +246,18 @@ case WorldEvent.SERVICE -> enter(new State.Noted(entry.text()));
     private void onReply(FaultEvent.Exchange exchange) {
         long slowNanos = exchange.nanos() >= SLOW_REPLY_NANOS ? exchange.nanos() : 0;
         String command = names.replaceIds(exchange.command());
-        states.add(new Span<>(nanos - slowNanos, nanos, subject, new State.Answered(command, exchange.reply(), slowNanos)));
+        states.add(
+                new Span<>(
+                        nanos - slowNanos,
+                        nanos,
+                        subject,
+                        new State.Answered(command, exchange.reply(), slowNanos)));
         var setSlot = SET_SLOT.matcher(command);
         if (setSlot.lookingAt() && exchange.reply().equals("OK"))
-            onSetSlot(Integer.parseInt(setSlot.group(1)), setSlot.group(2).toLowerCase(Locale.ROOT), setSlot.group(3));
+            onSetSlot(
+                    Integer.parseInt(setSlot.group(1)),
+                    setSlot.group(2).toLowerCase(Locale.ROOT),
+                    setSlot.group(3));
     }
 
     /// NODE ends an import only in favour of the node itself. It certainly ends an export only in
@@ -220,7 +268,8 @@ case WorldEvent.SERVICE -> enter(new State.Noted(entry.text()));
             if (order.equals(isImport ? "importing" : "migrating")) {
                 enterSlot(open, open);
                 openedSlots.computeIfAbsent(subject, _ -> new ArrayList<>()).add(open);
-            } else if (order.equals("stable") || (order.equals("node") && owner.equals(subject) == isImport))
+            } else if (order.equals("stable")
+                    || (order.equals("node") && owner.equals(subject) == isImport))
                 enterSlot(open, new State.SlotClosed());
         }
     }
@@ -235,30 +284,47 @@ case WorldEvent.SERVICE -> enter(new State.Noted(entry.text()));
         enter(new State.Unlinked());
         if (!isPromotion) enter(new State.InitialMaster());
         // Only a cluster's failover takes the former master's role and clients. A reset does not.
-        else if (!successors.remove(subject) || former.isEmpty()) enter(new State.Master("", "", 0));
-        else enter(new State.Master(former, Objects.requireNonNullElse(takenSlots.remove(subject), ""), Objects.requireNonNullElse(votes.remove(subject), 0)));
+        else if (!successors.remove(subject) || former.isEmpty())
+            enter(new State.Master("", "", 0));
+        else
+            enter(
+                    new State.Master(
+                            former,
+                            Objects.requireNonNullElse(takenSlots.remove(subject), ""),
+                            Objects.requireNonNullElse(votes.remove(subject), 0)));
     }
 
     private void onClusterEvent(ClusterLogEvent event, EventLogEntry entry) {
         switch (event) {
             case ClusterLogEvent.IdentityCreated _ -> {
-                if (states.get(subject, Aspect.PROCESS) instanceof State.Up) begin(new State.NewIdentity());
+                if (states.get(subject, Aspect.PROCESS) instanceof State.Up)
+                    begin(new State.NewIdentity());
             }
-            case ClusterLogEvent.AddressChanged e -> enter(new State.AddressLearned(Integer.toString(e.port())));
-            case ClusterLogEvent.Suspected e -> enter(new State.Suspects(names.of(e.node()), false));
-            case ClusterLogEvent.MarkedFailed e -> enter(new State.Convicts(nameOf(e.node()), false));
+            case ClusterLogEvent.AddressChanged e ->
+                    enter(new State.AddressLearned(Integer.toString(e.port())));
+            case ClusterLogEvent.Suspected e ->
+                    enter(new State.Suspects(names.of(e.node()), false));
+            case ClusterLogEvent.MarkedFailed e ->
+                    enter(new State.Convicts(nameOf(e.node()), false));
             case ClusterLogEvent.FailHeard e -> enter(new State.Convicts(nameOf(e.about()), false));
             case ClusterLogEvent.SuspicionLifted e -> enter(new State.Trusts(nameOf(e.node())));
             case ClusterLogEvent.FailCleared e -> enter(new State.Trusts(nameOf(e.node())));
-            case ClusterLogEvent.StateChanged _ -> enter(entry.is(EventNames.STATE_OK) ? new State.Serving() : new State.Refusing());
+            case ClusterLogEvent.StateChanged _ ->
+                    enter(
+                            entry.is(EventNames.STATE_OK)
+                                    ? new State.Serving()
+                                    : new State.Refusing());
             case ClusterLogEvent.ElectionStarted _ -> {
                 votes.remove(subject);
                 enter(new State.Candidate());
             }
-            case ClusterLogEvent.VoteGranted e -> votes.merge(nameOf(e.candidate()), 1, Integer::sum);
-            case ClusterLogEvent.VoteDenied e -> enter(new State.VoteRefused(nameOf(e.candidate()), e.reason()));
+            case ClusterLogEvent.VoteGranted e ->
+                    votes.merge(nameOf(e.candidate()), 1, Integer::sum);
+            case ClusterLogEvent.VoteDenied e ->
+                    enter(new State.VoteRefused(nameOf(e.candidate()), e.reason()));
             case ClusterLogEvent.ElectionStalled e -> enter(new State.ElectionStalled(e.reason()));
-            case ClusterLogEvent.ElectionOvertaken e -> enter(new State.Overtaken(nameOf(e.claimant())));
+            case ClusterLogEvent.ElectionOvertaken e ->
+                    enter(new State.Overtaken(nameOf(e.claimant())));
             case ClusterLogEvent.ManualFailoverRequested _ -> handOver();
             case ClusterLogEvent.ForcedFailoverAccepted _ -> enter(new State.Ordered(false));
             case ClusterLogEvent.ManualFailoverTimedOut _ -> abandonOrder();
@@ -290,9 +356,12 @@ case WorldEvent.SERVICE -> enter(new State.Noted(entry.text()));
 
     private void onMilestone(Milestone milestone) {
         switch (milestone) {
-            case Milestone.Elected e -> enter(new State.Leads(e.master(), e.forced(), e.votes(), e.voters()));
-            case Milestone.Promoted e -> states.enter(nanos, Integer.toString(e.replica().port()), new State.Elected());
-            case Milestone.Switched e -> enter(new State.Switched(e.master(), Integer.toString(e.to().port())));
+            case Milestone.Elected e ->
+                    enter(new State.Leads(e.master(), e.forced(), e.votes(), e.voters()));
+            case Milestone.Promoted e ->
+                    states.enter(nanos, Integer.toString(e.replica().port()), new State.Elected());
+            case Milestone.Switched e ->
+                    enter(new State.Switched(e.master(), Integer.toString(e.to().port())));
             default -> {}
         }
     }
@@ -312,7 +381,8 @@ case WorldEvent.SERVICE -> enter(new State.Noted(entry.text()));
         String line = entry.text();
         ServerEvent event = entry.serverEvent();
         if (entry.level() == Log.Level.WARNING)
-            IncompatibleSnapshotMatcher.find(line).ifPresent(reason -> enter(new State.SnapshotRefused(reason)));
+            IncompatibleSnapshotMatcher.find(line)
+                    .ifPresent(reason -> enter(new State.SnapshotRefused(reason)));
         switch (event) {
             case TILT_ENTERED -> enter(new State.Tilt());
             case TILT_EXITED -> enter(new State.Untilted());
@@ -327,7 +397,8 @@ case WorldEvent.SERVICE -> enter(new State.Noted(entry.text()));
             case AOF_RECOVERED -> enter(new State.Saving());
             case LOAD_FAILED, REPLAY_FAILED, CRASHED -> enter(new State.FatalLine(line));
             default -> {
-                if (SentinelLine.isEvent(line)) SentinelLine.read(line, StateReader::stepOf).ifPresent(this::enter);
+                if (SentinelLine.isEvent(line))
+                    SentinelLine.read(line, StateReader::stepOf).ifPresent(this::enter);
                 else links.onLine(entry, event);
             }
         }
@@ -340,7 +411,8 @@ case WorldEvent.SERVICE -> enter(new State.Noted(entry.text()));
         return switch (line.type()) {
             case "+try-failover" -> new State.TriesFailover(line.masterName());
             case "+selected-slave" -> new State.SelectedReplica(line.masterName());
-            default -> line.isAbort() ? new State.GaveUp(line.masterName(), line.abortReason()) : null;
+            default ->
+                    line.isAbort() ? new State.GaveUp(line.masterName(), line.abortReason()) : null;
         };
     }
 
@@ -357,7 +429,9 @@ case WorldEvent.SERVICE -> enter(new State.Noted(entry.text()));
     }
 
     private static List<String> nodesIn(EventLogEntry entry) {
-        return entry.detail(WorldEvent.NODES, String.class).map(nodes -> List.of(nodes.split(" "))).orElse(List.of());
+        return entry.detail(WorldEvent.NODES, String.class)
+                .map(nodes -> List.of(nodes.split(" ")))
+                .orElse(List.of());
     }
 
     private void enter(State state) {

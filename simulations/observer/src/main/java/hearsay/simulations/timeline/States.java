@@ -1,17 +1,15 @@
 package hearsay.simulations.timeline;
-import java.util.Set;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import hearsay.simulations.timeline.StateKind.Aspect;
 
+import hearsay.simulations.timeline.StateKind.Aspect;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// The spans so far, with those that are still open for each subject.
 final class States {
@@ -26,7 +24,10 @@ final class States {
     private final BitSet retracted = new BitSet();
 
     List<Span<?>> spans() {
-        return IntStream.range(0, spans.size()).filter(index -> !retracted.get(index)).<Span<?>>mapToObj(spans::get).toList();
+        return IntStream.range(0, spans.size())
+                .filter(index -> !retracted.get(index))
+                .<Span<?>>mapToObj(spans::get)
+                .toList();
     }
 
     /// Begins a state, or adds a single event.
@@ -39,7 +40,8 @@ final class States {
     /// Begins a state in place of the one with the same key, unless they are equal.
     void enter(long nanos, String subject, Object key, State state) {
         Integer index = of(subject).get(key);
-        if (index == null && StateKind.of(state).isEnding() && !(state instanceof State.Serving)) return;
+        if (index == null && StateKind.of(state).isEnding() && !(state instanceof State.Serving))
+            return;
         if (index != null) {
             if (spans.get(index).state().equals(state)) return;
             end(nanos, subject, key);
@@ -60,7 +62,8 @@ final class States {
 
     /// Ends the states of a subject, except those with certain keys.
     void endAllBut(long nanos, String subject, Set<?> keys) {
-        for (Object key : List.copyOf(of(subject).keySet())) if (!keys.contains(key)) end(nanos, subject, key);
+        for (Object key : List.copyOf(of(subject).keySet()))
+            if (!keys.contains(key)) end(nanos, subject, key);
     }
 
     /// Withdraws an open state that has proved wrong, so that the one before it still holds.

@@ -1,19 +1,19 @@
 package hearsay.simulations.timeline;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-import java.util.SortedMap;
-import java.util.Optional;
-import java.util.Map;
-import java.util.function.LongPredicate;
-import java.util.HashMap;
-import hearsay.simulations.eventlog.EventLog;
-import java.util.Collections;
 
+import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.NodeNames;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 
 /// The history of a run or of a live cluster, as spans in the order of their starts. It is the only
 /// reading of the event log that metrics, answers and pages use.
@@ -45,8 +45,13 @@ public final class Timeline {
 
     /// Returns the history as it was before some time.
     public Timeline before(LongPredicate isTooLate) {
-        return new Timeline(spans.stream().takeWhile(span -> !isTooLate.test(span.fromNanos()))
-                .map(span -> isTooLate.test(span.untilNanos()) ? span.endedAt(Span.OPEN) : span));
+        return new Timeline(
+                spans.stream()
+                        .takeWhile(span -> !isTooLate.test(span.fromNanos()))
+                        .map(span ->
+                                isTooLate.test(span.untilNanos())
+                                        ? span.endedAt(Span.OPEN)
+                                        : span));
     }
 
     public List<Span<?>> spans() {
@@ -55,7 +60,9 @@ public final class Timeline {
 
     /// Returns the spans that a reader sees, from some time on.
     public List<Span<?>> listedSince(long nanos) {
-        return spans.stream().filter(span -> span.fromNanos() >= nanos && span.kind() != StateKind.UNLISTED).toList();
+        return spans.stream()
+                .filter(span -> span.fromNanos() >= nanos && span.kind() != StateKind.UNLISTED)
+                .toList();
     }
 
     /// Returns the subjects that have a span, ordered by name.
@@ -77,25 +84,40 @@ public final class Timeline {
 
     /// Returns the first state of a type that [touches][Span#touches] a time.
     public <S extends State> Optional<S> at(long nanos, String subject, Class<S> type) {
-        return all(subject, type).stream().filter(span -> span.touches(nanos)).findFirst().map(Span::state);
+        return all(subject, type).stream()
+                .filter(span -> span.touches(nanos))
+                .findFirst()
+                .map(Span::state);
     }
 
     public boolean isAt(long nanos, String subject, Class<? extends State> type) {
         return at(nanos, subject, type).isPresent();
     }
 
-    /// Returns when a subject first enters a state at or after some time; [Span#OPEN] if it never does.
+    /// Returns when a subject first enters a state at or after some time; [Span#OPEN] if it never
+    /// does.
     public long next(long nanos, String subject, Class<? extends State> type) {
-        return all(subject, type).stream().mapToLong(Span::fromNanos).filter(from -> from >= nanos).findFirst().orElse(Span.OPEN);
+        return all(subject, type).stream()
+                .mapToLong(Span::fromNanos)
+                .filter(from -> from >= nanos)
+                .findFirst()
+                .orElse(Span.OPEN);
     }
 
-    /// Returns when the process that runs at some time has started; 0 if it has run since the setup.
+    /// Returns when the process that runs at some time has started; 0 if it has run since the
+    /// setup.
     public long startedNanos(long nanos, String node) {
-        return all(node, State.Up.class).stream().mapToLong(Span::fromNanos).filter(from -> from <= nanos).reduce(0, Math::max);
+        return all(node, State.Up.class).stream()
+                .mapToLong(Span::fromNanos)
+                .filter(from -> from <= nanos)
+                .reduce(0, Math::max);
     }
 
     @SuppressWarnings("unchecked")
     private static <S extends State> List<Span<S>> select(List<Span<?>> some, Class<S> type) {
-        return some.stream().filter(span -> type.isInstance(span.state())).map(span -> (Span<S>) span).toList();
+        return some.stream()
+                .filter(span -> type.isInstance(span.state()))
+                .map(span -> (Span<S>) span)
+                .toList();
     }
 }

@@ -1,4 +1,5 @@
 package hearsay.simulations.timeline;
+
 import java.util.Optional;
 
 /// One attempt of a node to get its data: a full sync, or a load.
@@ -6,7 +7,13 @@ import java.util.Optional;
 /// @param startNanos when data began to flow; [Span#OPEN] if the master never began its snapshot
 /// @param endNanos when it finished or was aborted; [Span#OPEN] while it is running
 /// @param cause why the master had dropped the replica, if that made this sync necessary
-public record Transfer(long requestedNanos, long startNanos, long endNanos, End end, boolean hasSetback, Optional<State.Drop> cause) {
+public record Transfer(
+        long requestedNanos,
+        long startNanos,
+        long endNanos,
+        End end,
+        boolean hasSetback,
+        Optional<State.Drop> cause) {
     public enum End {
         LOADED,
         /// The replica lost its link as soon as it had loaded the data.
@@ -19,7 +26,8 @@ public record Transfer(long requestedNanos, long startNanos, long endNanos, End 
         return endNanos == Span.OPEN;
     }
 
-    /// Returns whether the node got its data, and did not have to start again. A setback is a failure that the transfer itself can provoke, and that may therefore repeat for ever.
+    /// Returns whether the node got its data, and did not have to start again. A setback is a
+    /// failure that the transfer itself can provoke, and that may therefore repeat for ever.
     public boolean isFinished() {
         return isLoaded() && !hasSetback;
     }

@@ -40,7 +40,8 @@ class StateReaderTest {
                 line(LOST_NANOS, "7000", "Replica 127.0.0.1:7001 asks for synchronization"));
         entries.addFirst(line(1, "7001", "MASTER <-> REPLICA sync: Finished with success"));
         entries.addFirst(line(0, "7001", "Connecting to MASTER 127.0.0.1:7000"));
-        return Timeline.of(entries, new NodeNames()).listedSince(LOST_NANOS).stream().map(Span::kind)
+        return Timeline.of(entries, new NodeNames()).listedSince(LOST_NANOS).stream()
+                .map(Span::kind)
                 .toList();
     }
 

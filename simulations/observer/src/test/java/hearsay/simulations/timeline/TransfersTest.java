@@ -1,11 +1,11 @@
 package hearsay.simulations.timeline;
-import hearsay.simulations.eventlog.NodeNames;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.port.Log;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.LogLine;
+import hearsay.simulations.eventlog.NodeNames;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -34,8 +34,8 @@ class TransfersTest {
     }
 
     private Transfers replica() {
-return new Transfers(Timeline.of(entries, new NodeNames()), "7001");
-}
+        return new Transfers(Timeline.of(entries, new NodeNames()), "7001");
+    }
 
     @Test
     void a_replica_that_was_dropped_has_not_finished_although_it_logs_a_success() {
@@ -56,8 +56,11 @@ return new Transfers(Timeline.of(entries, new NodeNames()), "7001");
 
     @Test
     void a_replica_that_waits_for_its_snapshot_is_catching_up() {
-        log("7001", "Connecting to MASTER 10.0.0.1:7000", "Trying a partial resynchronization (request a:1).");
-log("7000", "Replica 10.0.0.2:7001 asks for synchronization");
+        log(
+                "7001",
+                "Connecting to MASTER 10.0.0.1:7000",
+                "Trying a partial resynchronization (request a:1).");
+        log("7000", "Replica 10.0.0.2:7001 asks for synchronization");
 
         assertThat(replica().endsSyncing()).isTrue();
         assertThat(replica().isCatchingUp(99)).isTrue();

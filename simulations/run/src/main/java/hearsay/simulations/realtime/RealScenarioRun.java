@@ -1,5 +1,4 @@
 package hearsay.simulations.realtime;
-import hearsay.simulations.timeline.Timeline;
 
 import hearsay.gossip.model.NodeId;
 import hearsay.simulations.check.CheckResults;
@@ -45,6 +44,7 @@ import hearsay.simulations.shard.ShardHistory;
 import hearsay.simulations.status.Observer;
 import hearsay.simulations.step.StepReport;
 import hearsay.simulations.step.StepRunner;
+import hearsay.simulations.timeline.Timeline;
 import hearsay.simulations.traffic.Traffic;
 import hearsay.simulations.workload.WorkloadRunner;
 import hearsay.simulations.world.SettingDoubts;
@@ -219,7 +219,8 @@ public final class RealScenarioRun {
                     invariants.check(polls, eventLog.entries(), healedNanos, history);
             if (scenario.readsReplicas()) findings = compareReplicas(testbed).addTo(findings);
             var service =
-                    ServiceHistory.of(Timeline.of(eventLog),
+                    ServiceHistory.of(
+                            Timeline.of(eventLog),
                             history,
                             scenario.world(),
                             scheduler,
@@ -490,14 +491,12 @@ public final class RealScenarioRun {
                 : verdict;
     }
 
-    private List<Metric> metrics(ServiceHistory service,
-            CheckResults findings,
-            Optional<Recovery> recovery) {
+    private List<Metric> metrics(
+            ServiceHistory service, CheckResults findings, Optional<Recovery> recovery) {
         List<Metric> metrics = new ArrayList<>(FailoverMetrics.of(service, history));
         metrics.addAll(ClientMetrics.of(service, history, scenario.world()));
-        
-        metrics.addAll(
-                TimelineMetrics.of(service, scenario.world().isCluster(), metrics));
+
+        metrics.addAll(TimelineMetrics.of(service, scenario.world().isCluster(), metrics));
         metrics.addAll(MissedMessages.of(history, service.timeline()));
         metrics.addAll(findings.metrics());
         // The probe adds only what the clients did not measure, so that a name has one value.

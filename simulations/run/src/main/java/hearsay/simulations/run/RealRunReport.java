@@ -3,7 +3,6 @@ package hearsay.simulations.run;
 import hearsay.simulations.report.AnswerText;
 import hearsay.simulations.runner.VariantResults;
 import java.io.PrintWriter;
-import java.util.List;
 
 /// The text about the runs of a scenario on real processes.
 public final class RealRunReport {
@@ -14,9 +13,8 @@ public final class RealRunReport {
     public static void print(VariantResults results, boolean showAll, PrintWriter out) {
         AnswerText text = AnswerText.of(results, showAll);
         if (results.scenario().fix().isPresent())
-            text.remedy(
-                    List.of(
-                            "The scenario's fix was not run; only sim does that. To try it here, pass its parameters with --set."));
+            text.footer(
+                    "The scenario's fix was not run; only sim does that. To try it here, pass its parameters with --set.");
         out.println();
         text.origin(
                         "%s, seeds %s, on real processes"

@@ -1,13 +1,13 @@
 package hearsay.simulations.realtime;
-import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.scenario.RunPlan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.preload.PreloadedProgram;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.RealServers;
+import hearsay.simulations.scenario.RunPlan;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
@@ -85,8 +85,7 @@ class EveryCheckFailsIT {
                 .forEach((name, scenario) -> {
                     if (PlantedViolations.isObservable(name, runtime, 1))
                         assertThat(
-                                        Verdict.of(
-                                                        SeedRuns.of(simulatedIn(runtime, scenario), 1))
+                                        Verdict.of(SeedRuns.of(simulatedIn(runtime, scenario), 1))
                                                 .violated())
                                 .contains(name);
                     else assertThat(launcher(runtime).findObstacles(scenario)).isNotEmpty();
@@ -124,7 +123,10 @@ class EveryCheckFailsIT {
             RunResult unaltered =
                     isReal
                             ? runReal(runtime, scenario, monitors)
-                            : ScenarioRun.start(RunPlan.of(simulatedIn(runtime, scenario), 1).monitoredBy(monitors), ScenarioRun::complete);
+                            : ScenarioRun.start(
+                                    RunPlan.of(simulatedIn(runtime, scenario), 1)
+                                            .monitoredBy(monitors),
+                                    ScenarioRun::complete);
             monitors.results().forEach((name, result) -> actual.put(name, result.label()));
             for (var result : unaltered.verdicts())
                 if (result instanceof InvariantResult.Violated violated

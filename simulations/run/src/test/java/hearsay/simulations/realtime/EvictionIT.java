@@ -1,5 +1,4 @@
 package hearsay.simulations.realtime;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,11 +7,11 @@ import hearsay.simulations.answer.OutcomeReport;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.preload.PreloadedProgram;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ExternalTools;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -47,7 +46,9 @@ class EvictionIT {
     @Test
     void eviction_in_the_model_is_not_a_loss() {
         RunResult result =
-                SeedRuns.of(cache("lasts = 4s, faults = [{ at = 3s, failover = master of slot 0 }]"), 1);
+                SeedRuns.of(
+                        cache("lasts = 4s, faults = [{ at = 3s, failover = master of slot 0 }]"),
+                        1);
         assertThat(Verdict.of(result).outcome()).isEqualTo(Outcome.PASSED);
         assertThat(Verdict.of(result).held())
                 .containsKeys("acknowledged-writes", "replicas-equal-master");

@@ -1,6 +1,4 @@
 package hearsay.simulations.realtime;
-import hearsay.simulations.timeline.StateKind;
-import hearsay.simulations.timeline.Span;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +6,8 @@ import hearsay.simulations.check.MetricId;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.timeline.Span;
+import hearsay.simulations.timeline.StateKind;
 import hearsay.tiers.ExternalTools;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,4 @@
 package hearsay.simulations.run;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,11 +7,11 @@ import hearsay.simulations.page.ReportOption;
 import hearsay.simulations.realtime.WorldKind;
 import hearsay.simulations.runner.Experiment;
 import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.runner.Variant;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ComputeOnly;
 import java.io.PrintWriter;
 import java.io.Writer;

@@ -1,6 +1,4 @@
 package hearsay.simulations.search;
-import hearsay.simulations.scenario.RunProgress;
-import hearsay.simulations.scenario.RunPlan;
 
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
@@ -11,6 +9,8 @@ import hearsay.simulations.page.SavedPage;
 import hearsay.simulations.report.OutputDirectory;
 import hearsay.simulations.report.ViolationFormatter;
 import hearsay.simulations.runner.Shrinker;
+import hearsay.simulations.scenario.RunPlan;
+import hearsay.simulations.scenario.RunProgress;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFormatter;
@@ -100,7 +100,9 @@ final class FindingWriter {
     }
 
     private static RunResult record(Scenario scenario, long seed) {
-        return ScenarioRun.start(RunPlan.of(scenario, seed).recorded(new RunProgress()), run -> run.completeOrViolate(RESPONSIVENESS));
+        return ScenarioRun.start(
+                RunPlan.of(scenario, seed).recorded(new RunProgress()),
+                run -> run.completeOrViolate(RESPONSIVENESS));
     }
 
     /// Writes a run that ended without a verdict, and returns its folder.

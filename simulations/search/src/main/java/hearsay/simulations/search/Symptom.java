@@ -1,10 +1,9 @@
 package hearsay.simulations.search;
-import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.runner.LocalSeedRunner;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,5 +1,4 @@
 package hearsay.simulations.search;
-import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.search.Searches.execute;
 import static hearsay.simulations.search.Searches.search;
@@ -16,10 +15,10 @@ import hearsay.simulations.runner.Exploration.Probe;
 import hearsay.simulations.runner.LocalExplorer;
 import hearsay.simulations.runner.LocalSeedRunner;
 import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioFormatter;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.sim.ReplayCommand;
 import hearsay.simulations.sim.SimCommand;
 import hearsay.simulations.specification.ProtocolCommand;

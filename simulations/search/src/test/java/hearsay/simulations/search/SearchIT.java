@@ -1,15 +1,14 @@
 package hearsay.simulations.search;
-import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.search.Searches.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.sim.ServerOption;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
@@ -131,8 +130,7 @@ class SearchIT {
         assertThat(List.of(onModel, onBinary(onModel, "redis-7.2")))
                 .allSatisfy(scenario -> {
                     var violation =
-                            Symptom.violationIn(SeedRuns.of(scenario, 1).verdicts())
-                                    .orElseThrow();
+                            Symptom.violationIn(SeedRuns.of(scenario, 1).verdicts()).orElseThrow();
                     assertThat(violation.text()).endsWith("in one shard");
                     assertThat(Duration.ofNanos(violation.nanos()))
                             .isGreaterThan(scenario.duration().plus(scenario.settleTime()));

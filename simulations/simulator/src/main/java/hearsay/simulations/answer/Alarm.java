@@ -1,13 +1,15 @@
 package hearsay.simulations.answer;
-import hearsay.simulations.timeline.State;
-import hearsay.simulations.kubernetes.Probe;
-import java.util.Optional;
-import hearsay.simulations.memory.MemoryReport;
-import java.util.Map;
-import java.util.List;
-import hearsay.simulations.eventlog.PlatformEvents.Cause;
 
-/// An outcome that no invariant forbids, but that an answer reports first. Most are a known way in which a deployment fails.
+import hearsay.simulations.eventlog.PlatformEvents.Cause;
+import hearsay.simulations.kubernetes.Probe;
+import hearsay.simulations.memory.MemoryReport;
+import hearsay.simulations.timeline.State;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// An outcome that no invariant forbids, but that an answer reports first. Most are a known way in
+/// which a deployment fails.
 public sealed interface Alarm {
 
     /// @param first the kill from which later ones often follow
@@ -16,9 +18,19 @@ public sealed interface Alarm {
 
     /// @param stall the work that blocked the nodes, if any
     /// @param counts the kills of each node
-    record ProbeKills(Probe.Kind probe, Activity activity, Optional<Cause> stall, Map<String, Integer> counts) implements Alarm {}
+    record ProbeKills(
+            Probe.Kind probe, Activity activity, Optional<Cause> stall, Map<String, Integer> counts)
+            implements Alarm {}
 
-    enum Activity { LOADING_FROM_DISK, LOADING_FROM_MASTER, SYNCING, FREEING, STALLED, PAUSED, OTHER }
+    enum Activity {
+        LOADING_FROM_DISK,
+        LOADING_FROM_MASTER,
+        SYNCING,
+        FREEING,
+        STALLED,
+        PAUSED,
+        OTHER
+    }
 
     /// @param nanos the grace period of each node
     record GracePeriodKills(boolean wereSaving, Map<String, Long> nanos) implements Alarm {}
@@ -31,7 +43,9 @@ public sealed interface Alarm {
     record MajorityEvicted(List<String> masters) implements Alarm {}
 
     /// @param protectedNodes those whose last eviction was refused
-    record UnfinishedRollout(Cause rollout, long nanos, List<String> protectedNodes, List<String> unready) implements Alarm {}
+    record UnfinishedRollout(
+            Cause rollout, long nanos, List<String> protectedNodes, List<String> unready)
+            implements Alarm {}
 
     /// The nodes came back at addresses that nobody learned.
     record StaleAddresses(List<String> nodes) implements Alarm {}
@@ -53,7 +67,13 @@ public sealed interface Alarm {
 
     /// @param others the replicas that looped too
     /// @param outrunsLink whether the writes exceed the bandwidth to the replica
-    record SyncLoop(String replica, List<State.Drop> drops, boolean hasEnded, List<String> others, boolean outrunsLink) implements Alarm {}
+    record SyncLoop(
+            String replica,
+            List<State.Drop> drops,
+            boolean hasEnded,
+            List<String> others,
+            boolean outrunsLink)
+            implements Alarm {}
 
     /// A master was replaced because work of its own kept it from answering.
     ///
@@ -61,7 +81,8 @@ public sealed interface Alarm {
     record StallFailover(String master, Cause stall, int laterForks) implements Alarm {}
 
     /// @param hasMaster whether every shard had a running master at the end
-    /// @param newNode a master that restarted with a new identity, and was never marked as failed; otherwise ""
+    /// @param newNode a master that restarted with a new identity, and was never marked as failed;
+    ///   otherwise ""
     record NoRecovery(Outage outage, boolean hasMaster, String newNode) implements Alarm {}
 
     record EmptiedShards(int count) implements Alarm {}

@@ -1,5 +1,4 @@
 package hearsay.simulations.answer;
-import java.util.OptionalDouble;
 
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.MetricId;
@@ -10,6 +9,7 @@ import hearsay.simulations.workload.Workload;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalDouble;
 
 /// Describes the client load, which determines how many writes are lost.
 ///
@@ -38,15 +38,20 @@ final class ClientLoad {
         if (workloads.stream().anyMatch(workload -> !workload.rateChanges().isEmpty()))
             rateText += " at first";
         return String.format(
-                Locale.ROOT,
-                "%,d clients, which send %s and time out after %s",
-                clientCount,
-                rateText,
-                Durations.formatNanos(timeoutNanos)) + (blockedRate.isEmpty() ? "" : ". Until a replica took over, most of them were blocked, and together they sent only %s; more clients would lose more".formatted(formatRate(blockedRate.getAsDouble()))); }
+                        Locale.ROOT,
+                        "%,d clients, which send %s and time out after %s",
+                        clientCount,
+                        rateText,
+                        Durations.formatNanos(timeoutNanos))
+                + (blockedRate.isEmpty()
+                        ? ""
+                        : ". Until a replica took over, most of them were blocked, and together they sent only %s; more clients would lose more"
+                                .formatted(formatRate(blockedRate.getAsDouble())));
+    }
 
-/// Returns the request rate of blocked clients during the longest failover. Empty if the request rate stayed above half of what it
-    /// was, or if the rate is irrelevant: a killed master loses only what it has not yet
-    /// replicated.
+    /// Returns the request rate of blocked clients during the longest failover. Empty if the
+    /// request rate stayed above half of what it was, or if the rate is irrelevant: a killed master
+    /// loses only what it has not yet replicated.
     static OptionalDouble findBlockedRate(RunResult result) {
         var takeover =
                 result.shards().failovers().stream()
@@ -60,7 +65,9 @@ final class ClientLoad {
                 requestRate(
                         result.history(), failedNanos - (electedNanos - failedNanos), failedNanos);
         double rateDuring = requestRate(result.history(), failedNanos, electedNanos);
-        return rateDuring > rateBefore / 2 ? OptionalDouble.empty() : OptionalDouble.of(rateDuring * result.scale());
+        return rateDuring > rateBefore / 2
+                ? OptionalDouble.empty()
+                : OptionalDouble.of(rateDuring * result.scale());
     }
 
     private static double requestRate(History history, long fromNanos, long untilNanos) {

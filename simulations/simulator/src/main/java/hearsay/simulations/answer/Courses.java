@@ -1,12 +1,11 @@
 package hearsay.simulations.answer;
-import java.util.LinkedHashMap;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /// Compares the courses of events of many runs.
 final class Courses {
@@ -29,8 +28,10 @@ final class Courses {
     /// Counts the runs of each kind, as in `9 runs had 1 promotion; 1 had no promotion (seed 4).`
     static String describeKinds(List<RunSummary> runs) {
         Map<Course.Counts, List<Long>> seeds = new LinkedHashMap<>();
-for (RunSummary run : runs) seeds.computeIfAbsent(run.course().counts(), _ -> new ArrayList<>()).add(run.seed());
-if (seeds.size() == 1) return "Each run had " + runs.getFirst().course().counts().describe() + ".";
+        for (RunSummary run : runs)
+            seeds.computeIfAbsent(run.course().counts(), _ -> new ArrayList<>()).add(run.seed());
+        if (seeds.size() == 1)
+            return "Each run had " + runs.getFirst().course().counts().describe() + ".";
         var kinds =
                 seeds.entrySet().stream()
                         .sorted(Comparator.comparingInt(kind -> -kind.getValue().size()))

@@ -1,29 +1,19 @@
 package hearsay.simulations.answer;
-import hearsay.simulations.timeline.Transfers;
-import hearsay.simulations.timeline.Timeline;
-import java.util.stream.Stream;
-import hearsay.simulations.shard.ShardHistory;
-import hearsay.simulations.timeline.State;
-import hearsay.simulations.timeline.Span;
 
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.PlatformEvents.Cause;
-import hearsay.simulations.kubernetes.DisruptionBudget;
-import hearsay.simulations.kubernetes.KubernetesPlan;
-import hearsay.simulations.kubernetes.Probe;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.shard.ShardHistory;
+import hearsay.simulations.timeline.Span;
+import hearsay.simulations.timeline.State;
+import hearsay.simulations.timeline.Timeline;
+import hearsay.simulations.timeline.Transfers;
 import hearsay.simulations.world.WorldPlan;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
-/// Finds rolling updates and drains that took away more than the deployment could spare, or that never finished. Each alarm has its first occurrence.
+/// Finds rolling updates and drains that took away more than the deployment could spare, or that
+/// never finished. Each alarm has its first occurrence.
 final class DisruptionDetector {
     private final RunResult result;
     private final Timeline timeline;
@@ -36,55 +26,91 @@ final class DisruptionDetector {
     }
 
     List<Alarm> find() {
-        var deletions = timeline.all(State.Deleted.class).stream().filter(span -> shards.nodes().contains(span.subject())).toList();
+        var deletions =
+                timeline.all(State.Deleted.class).stream()
+                        .filter(span -> shards.nodes().contains(span.subject()))
+                        .toList();
         return Stream.of(
                         deletions.stream().flatMap(span -> checkReadiness(span).stream()),
                         deletions.stream().flatMap(span -> checkShard(span).stream()),
-                        timeline.all(State.Down.class).stream().flatMap(span -> checkMajority(span).stream()),
-                        timeline.all(State.Rollout.class).stream().filter(span -> span.untilNanos() == Span.OPEN).map(this::describeUnfinished))
-                .flatMap(alarms -> alarms.limit(1)).toList();
+                        timeline.all(State.Down.class).stream()
+                                .flatMap(span -> checkMajority(span).stream()),
+                        timeline.all(State.Rollout.class).stream()
+                                .filter(span -> span.untilNanos() == Span.OPEN)
+                                .map(this::describeUnfinished))
+                .flatMap(alarms -> alarms.limit(1))
+                .toList();
     }
 
     private Optional<Alarm> checkReadiness(Span<State.Deleted> deletion) {
         long nanos = deletion.fromNanos();
         Cause rollout = deletion.state().cause();
-        if (rollout == Cause.DELETION || !shards.isMasterAt(deletion.subject(), nanos)) return Optional.empty();
-        var ready = shards.peersOf(deletion.subject(), nanos).stream().filter(peer -> isReady(peer, nanos)).toList();
-        return ready.isEmpty() || ready.stream().anyMatch(peer -> new Transfers(timeline, peer).hasSyncedAt(nanos))
-                ? Optional.empty() : Optional.of(new Alarm.ReadyTooEarly(rollout, deletion.subject(), ready));
+        if (rollout == Cause.DELETION || !shards.isMasterAt(deletion.subject(), nanos))
+            return Optional.empty();
+        var ready =
+                shards.peersOf(deletion.subject(), nanos).stream()
+                        .filter(peer -> isReady(peer, nanos))
+                        .toList();
+        return ready.isEmpty()
+                        || ready.stream()
+                                .anyMatch(peer -> new Transfers(timeline, peer).hasSyncedAt(nanos))
+                ? Optional.empty()
+                : Optional.of(new Alarm.ReadyTooEarly(rollout, deletion.subject(), ready));
     }
 
     private Optional<Alarm> checkShard(Span<State.Deleted> deletion) {
         long nanos = deletion.fromNanos();
         var peers = shards.peersOf(deletion.subject(), nanos);
-        boolean isSpared = peers.stream().anyMatch(peer -> isReady(peer, nanos) && !timeline.isAt(nanos, peer, State.Deleted.class));
-        return deletion.state().cause() != Cause.DRAIN || peers.isEmpty() || isSpared ? Optional.empty() : Optional.of(new Alarm.ShardEvicted(deletion.subject(), peers));
+        boolean isSpared =
+                peers.stream()
+                        .anyMatch(peer ->
+                                isReady(peer, nanos)
+                                        && !timeline.isAt(nanos, peer, State.Deleted.class));
+        return deletion.state().cause() != Cause.DRAIN || peers.isEmpty() || isSpared
+                ? Optional.empty()
+                : Optional.of(new Alarm.ShardEvicted(deletion.subject(), peers));
     }
 
     /// Only at its exit is it known that a master has not handed over.
     private Optional<Alarm> checkMajority(Span<State.Down> exit) {
         WorldPlan world = result.scenario().world();
         long nanos = exit.fromNanos();
-        var gone = shards.nodes().stream()
-                .filter(node -> shards.isMasterAt(node, nanos) && timeline.isAt(nanos, node, State.Down.class))
-                .filter(node -> timeline.at(nanos, node, State.Deleted.class).equals(Optional.of(new State.Deleted(Cause.DRAIN)))).toList();
-        boolean keepsMajority = gone.size() < 2 || world.masters() - gone.size() > world.masters() / 2;
-        return !world.isCluster() || keepsMajority ? Optional.empty() : Optional.of(new Alarm.MajorityEvicted(gone));
+        var gone =
+                shards.nodes().stream()
+                        .filter(node ->
+                                shards.isMasterAt(node, nanos)
+                                        && timeline.isAt(nanos, node, State.Down.class))
+                        .filter(node ->
+                                timeline.at(nanos, node, State.Deleted.class)
+                                        .equals(Optional.of(new State.Deleted(Cause.DRAIN))))
+                        .toList();
+        boolean keepsMajority =
+                gone.size() < 2 || world.masters() - gone.size() > world.masters() / 2;
+        return !world.isCluster() || keepsMajority
+                ? Optional.empty()
+                : Optional.of(new Alarm.MajorityEvicted(gone));
     }
 
     private Alarm describeUnfinished(Span<State.Rollout> rollout) {
         Cause kind = rollout.state().cause();
-        return new Alarm.UnfinishedRollout(kind, result.nanos() - rollout.fromNanos(),
-                shards.nodes().stream().filter(node -> kind == Cause.DRAIN && isProtected(node)).toList(),
+        return new Alarm.UnfinishedRollout(
+                kind,
+                result.nanos() - rollout.fromNanos(),
+                shards.nodes().stream()
+                        .filter(node -> kind == Cause.DRAIN && isProtected(node))
+                        .toList(),
                 shards.nodes().stream().filter(node -> !isReady(node, result.nanos())).toList());
     }
 
     private boolean isProtected(String node) {
         var refusals = timeline.all(node, State.EvictionRefused.class);
-        return !refusals.isEmpty() && timeline.next(refusals.getLast().fromNanos(), node, State.Deleted.class) == Span.OPEN;
+        return !refusals.isEmpty()
+                && timeline.next(refusals.getLast().fromNanos(), node, State.Deleted.class)
+                        == Span.OPEN;
     }
 
     private boolean isReady(String node, long nanos) {
-        return timeline.all(node, State.Unready.class).stream().noneMatch(span -> span.isActiveAt(nanos));
+        return timeline.all(node, State.Unready.class).stream()
+                .noneMatch(span -> span.isActiveAt(nanos));
     }
 }

@@ -1,27 +1,20 @@
 package hearsay.simulations.answer;
-import hearsay.simulations.timeline.Timeline;
-import java.util.stream.Stream;
-import hearsay.simulations.timeline.State;
-import hearsay.simulations.timeline.Span;
 
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.LostWrites;
 import hearsay.simulations.check.Operation;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.serverlog.ServerEvent;
 import hearsay.simulations.shard.ShardHistory;
 import hearsay.simulations.status.Durability;
-import java.util.ArrayList;
-import java.util.EnumSet;
-import java.util.LinkedHashMap;
+import hearsay.simulations.timeline.Span;
+import hearsay.simulations.timeline.State;
+import hearsay.simulations.timeline.Timeline;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Finds masters that lost their data in a crash and restarted before a replica took over. Their
 /// replicas then copy the empty data set.
@@ -83,8 +76,12 @@ final class EmptyRestartDetector {
 
     private static boolean hasSaved(Restart restart, RunResult result) {
         long start = result.shards().startNanos();
-return hasAof(result, restart.node) || Stream.of(State.Saved.class, State.FullySynced.class).anyMatch(type -> result.service().whole().next(start, restart.node, type) <= restart.crashedNanos);
-}
+        return hasAof(result, restart.node)
+                || Stream.of(State.Saved.class, State.FullySynced.class)
+                        .anyMatch(type ->
+                                result.service().whole().next(start, restart.node, type)
+                                        <= restart.crashedNanos);
+    }
 
     private static boolean keepsFirstWrite(Restart restart, History history, List<Operation> lost) {
         Set<Operation> lostWrites = Set.copyOf(lost); // never iterated
@@ -137,11 +134,17 @@ return hasAof(result, restart.node) || Stream.of(State.Saved.class, State.FullyS
 
     /// A master that is replaced after all has emptied nobody.
     private static Optional<EmptyRestart> confirm(Restart restart, RunResult result) {
-Timeline timeline = result.service().whole();
-long demotedNanos = timeline.next(restart.crashedNanos, restart.node, State.Replica.class);
-boolean wasCopied = timeline.all(State.FullySynced.class).stream().anyMatch(sync -> sync.state().peer().equals(restart.node) && sync.beganIn(restart.crashedNanos, demotedNanos));
-return wasCopied || demotedNanos == Span.OPEN ? Optional.of(new EmptyRestart(restart.node, wasCopied, restart.wasFinalHealing)) : Optional.empty();
-}
+        Timeline timeline = result.service().whole();
+        long demotedNanos = timeline.next(restart.crashedNanos, restart.node, State.Replica.class);
+        boolean wasCopied =
+                timeline.all(State.FullySynced.class).stream()
+                        .anyMatch(sync ->
+                                sync.state().peer().equals(restart.node)
+                                        && sync.beganIn(restart.crashedNanos, demotedNanos));
+        return wasCopied || demotedNanos == Span.OPEN
+                ? Optional.of(new EmptyRestart(restart.node, wasCopied, restart.wasFinalHealing))
+                : Optional.empty();
+    }
 
     private static boolean hasPersistence(RunResult result, String node) {
         return !result.scenario()
@@ -152,8 +155,14 @@ return wasCopied || demotedNanos == Span.OPEN ? Optional.of(new EmptyRestart(res
 
     /// Returns the masters that restarted before they were replaced.
     private static List<Restart> findRestarts(RunResult result) {
-ShardHistory shards = result.shards();
-return result.service().whole().all(State.Down.class).stream().filter(down -> shards.isMasterAt(down.subject(), down.untilNanos()))
-.map(down -> new Restart(down.subject(), down.fromNanos(), down.untilNanos() >= shards.healedNanos())).toList();
-}
+        ShardHistory shards = result.shards();
+        return result.service().whole().all(State.Down.class).stream()
+                .filter(down -> shards.isMasterAt(down.subject(), down.untilNanos()))
+                .map(down ->
+                        new Restart(
+                                down.subject(),
+                                down.fromNanos(),
+                                down.untilNanos() >= shards.healedNanos()))
+                .toList();
+    }
 }

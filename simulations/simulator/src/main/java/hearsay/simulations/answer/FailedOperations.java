@@ -45,10 +45,7 @@ public record FailedOperations(long total, SortedMap<String, Long> errors) {
                         .map(error -> describe(error.getKey(), error.getValue()))
                         .toList();
         return "%s of %s requests failed: %s"
-                .formatted(
-                        Unit.COUNT.format(count()),
-                        Unit.COUNT.format(total),
-                        Words.list(kinds));
+                .formatted(Unit.COUNT.format(count()), Unit.COUNT.format(total), Words.list(kinds));
     }
 
     private static String describe(String error, long count) {

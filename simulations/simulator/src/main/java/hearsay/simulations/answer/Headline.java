@@ -1,11 +1,11 @@
 package hearsay.simulations.answer;
-import hearsay.simulations.world.WorldPlan;
 
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
 import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,12 @@ import java.util.stream.Stream;
 public record Headline(Tone tone, String label, String reason) {
 
     /// @param missedGoals the harm that the goals of a study forbid
-    static Headline of(WorldPlan world, Verdict verdict, List<RunSummary> runs, List<RunRow> rows, List<Harm> missedGoals) {
+    static Headline of(
+            WorldPlan world,
+            Verdict verdict,
+            List<RunSummary> runs,
+            List<RunRow> rows,
+            List<Harm> missedGoals) {
         List<Harm> harms = new ArrayList<>(Harms.worstIn(runs));
         String harm = Harms.describe(runs);
         if (verdict.outcome() != Outcome.PASSED) {
@@ -46,11 +51,7 @@ public record Headline(Tone tone, String label, String reason) {
             reason = passed.get() + (harms.isEmpty() ? "" : ", but " + harm) + ".";
         else if (harms.isEmpty()) reason = describeCourse(runs) + describeService(rows) + ".";
         else reason = harm + ". No limit is set, and no invariant forbids this.";
-        return ofPass(
-                passed.isPresent(),
-                harms,
-                verdict,
-                Words.capitalize(reason));
+        return ofPass(passed.isPresent(), harms, verdict, Words.capitalize(reason));
     }
 
     /// Labels an answer whose exit code is 0. Only one without harm and warnings is plainly
@@ -84,7 +85,8 @@ public record Headline(Tone tone, String label, String reason) {
     }
 
     /// A stopped upgrade leaves every limit undecided, so no single limit is the reason.
-    private static Optional<String> explainStoppedUpgrade(WorldPlan world, Verdict verdict, List<RunSummary> runs) {
+    private static Optional<String> explainStoppedUpgrade(
+            WorldPlan world, Verdict verdict, List<RunSummary> runs) {
         if (verdict.outcome() != Outcome.UNDECIDED || decidingLimit(verdict).isEmpty())
             return Optional.empty();
         return runs.stream()

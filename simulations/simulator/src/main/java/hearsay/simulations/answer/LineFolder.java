@@ -1,11 +1,10 @@
 package hearsay.simulations.answer;
-import hearsay.simulations.timeline.StateKind;
-import hearsay.simulations.timeline.State;
-import hearsay.simulations.timeline.Span;
-import hearsay.simulations.shard.ShardHistory;
-import hearsay.simulations.shard.ServiceHistory;
 
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.shard.ServiceHistory;
+import hearsay.simulations.shard.ShardHistory;
+import hearsay.simulations.timeline.Span;
+import hearsay.simulations.timeline.State;
+import hearsay.simulations.timeline.StateKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -33,20 +32,38 @@ final class LineFolder {
     /// News takes about this long to reach all nodes.
     private static final long ALIKE_NANOS = 2 * SECOND_NANOS;
 
-    private static final Set<StateKind> SPREADING = Set.of(StateKind.REFUSING, StateKind.TILT, StateKind.SWITCHED, StateKind.SETBACK);
+    private static final Set<StateKind> SPREADING =
+            Set.of(StateKind.REFUSING, StateKind.TILT, StateKind.SWITCHED, StateKind.SETBACK);
 
-/// The kinds whose line says how long they lasted.
-private static final Set<StateKind> TIMED = Set.of(StateKind.PAUSED, StateKind.STALLED, StateKind.LOADING, StateKind.LINK_DOWN, StateKind.WAITING, StateKind.SYNCING, StateKind.REFUSING, StateKind.SAVE_FAILING, StateKind.TILT, StateKind.SLOT_OPEN, StateKind.FAULT, StateKind.FAILING);
+    /// The kinds whose line says how long they lasted.
+    private static final Set<StateKind> TIMED =
+            Set.of(
+                    StateKind.PAUSED,
+                    StateKind.STALLED,
+                    StateKind.LOADING,
+                    StateKind.LINK_DOWN,
+                    StateKind.WAITING,
+                    StateKind.SYNCING,
+                    StateKind.REFUSING,
+                    StateKind.SAVE_FAILING,
+                    StateKind.TILT,
+                    StateKind.SLOT_OPEN,
+                    StateKind.FAULT,
+                    StateKind.FAILING);
 
-/// A short timeline leaves the lighter lines out first.
-private enum Weight {
-/// A usual step on the way to another state, which was soon over.
-MOMENTARY, MINOR, NORMAL, MAJOR,
-/// The run cannot be understood without it.
-KEY,
-/// The first key line of its sort, which many of another sort must not crowd out.
-FIRST
-}
+    /// A short timeline leaves the lighter lines out first.
+    private enum Weight {
+        /// A usual step on the way to another state, which was soon over.
+        MOMENTARY,
+        MINOR,
+        NORMAL,
+        MAJOR,
+        /// The run cannot be understood without it.
+        KEY,
+        /// The first key line of its sort, which many of another sort must not crowd out.
+        FIRST
+    }
+
     private static final long SIMULTANEOUS_NANOS = SECOND_NANOS / 10;
 
     private static final int MIN_LOOP_COUNT = 3;
@@ -54,41 +71,53 @@ FIRST
 
     private final ShardHistory shards;
 
-/// The spans that a reader would miss most: a node's new role, a long disruption of a master, and a disruption that does not end.
-private final Set<Span<?>> notable = Collections.newSetFromMap(new IdentityHashMap<>()); // never iterated
+    /// The spans that a reader would miss most: a node's new role, a long disruption of a master,
+    /// and a disruption that does not end.
+    private final Set<Span<?>> notable =
+            Collections.newSetFromMap(new IdentityHashMap<>()); // never iterated
 
-private final Set<Object> keySorts = new HashSet<>(); // never iterated
+    private final Set<Object> keySorts = new HashSet<>(); // never iterated
 
-private LineFolder(ServiceHistory service) {
-    shards = service.shards();
-    Map<String, String> masters = new HashMap<>(); // never iterated; "" for a master
-    Set<String> restarted = new HashSet<>(); // never iterated
-    for (Span<?> span : service.timeline().spans()) {
-        StateKind kind = span.kind();
-        if (kind == StateKind.DOWN) restarted.add(span.subject());
-        if (kind.aspect == StateKind.Aspect.ROLE) {
-            if (kind == StateKind.INITIAL_MASTER && span.nanos() < SECOND_NANOS) continue;
-            String master = kind == StateKind.REPLICA ? span.state().peer() : "";
-            String former = masters.put(span.subject(), master);
-            // A node that returns after a failover is expected to follow the new master.
-            if (!restarted.remove(span.subject()) && former != null && !former.equals(master)) notable.add(span);
-        } else if (TIMED.contains(kind) && kind != StateKind.FAILING) {
-            boolean isOfMaster = "".equals(masters.get(span.subject()));
-            if (span.untilNanos() == Span.OPEN || (isOfMaster && span.nanos() > ALIKE_NANOS)) notable.add(span);
+    private LineFolder(ServiceHistory service) {
+        shards = service.shards();
+        Map<String, String> masters = new HashMap<>(); // never iterated; "" for a master
+        Set<String> restarted = new HashSet<>(); // never iterated
+        for (Span<?> span : service.timeline().spans()) {
+            StateKind kind = span.kind();
+            if (kind == StateKind.DOWN) restarted.add(span.subject());
+            if (kind.aspect == StateKind.Aspect.ROLE) {
+                if (kind == StateKind.INITIAL_MASTER && span.nanos() < SECOND_NANOS) continue;
+                String master = kind == StateKind.REPLICA ? span.state().peer() : "";
+                String former = masters.put(span.subject(), master);
+                // A node that returns after a failover is expected to follow the new master.
+                if (!restarted.remove(span.subject()) && former != null && !former.equals(master))
+                    notable.add(span);
+            } else if (TIMED.contains(kind) && kind != StateKind.FAILING) {
+                boolean isOfMaster = "".equals(masters.get(span.subject()));
+                if (span.untilNanos() == Span.OPEN || (isOfMaster && span.nanos() > ALIKE_NANOS))
+                    notable.add(span);
+            }
         }
     }
-}
 
-static List<Line> fold(ServiceHistory service) {
-    var folder = new LineFolder(service);
-    List<Clause> clauses = service.changes().stream().filter(span -> !span.kind().isEnding()).map(span -> folder.new Clause(span)).toList();
-    clauses = merge(clauses, clause -> List.of(clause.sort(), List.copyOf(clause.peers)));
+    static List<Line> fold(ServiceHistory service) {
+        var folder = new LineFolder(service);
+        List<Clause> clauses =
+                service.changes().stream()
+                        .filter(span -> !span.kind().isEnding())
+                        .map(span -> folder.new Clause(span))
+                        .toList();
+        clauses = merge(clauses, clause -> List.of(clause.sort(), List.copyOf(clause.peers)));
         clauses =
                 merge(
                         clauses,
                         clause ->
                                 List.of(
-                                        clause.sort(), List.copyOf(clause.subjects), clause.isOpinion() ? List.of() : List.copyOf(clause.peers)));
+                                        clause.sort(),
+                                        List.copyOf(clause.subjects),
+                                        clause.isOpinion()
+                                                ? List.of()
+                                                : List.copyOf(clause.peers)));
         return folder.join(foldLoops(clauses));
     }
 
@@ -96,7 +125,8 @@ static List<Line> fold(ServiceHistory service) {
         List<Clause> merged = new ArrayList<>();
         Map<List<?>, List<Clause>> recentByKey = new HashMap<>(); // never iterated
         for (Clause clause : clauses) {
-            List<Clause> recent = recentByKey.computeIfAbsent(keyOf.apply(clause), _ -> new ArrayList<>());
+            List<Clause> recent =
+                    recentByKey.computeIfAbsent(keyOf.apply(clause), _ -> new ArrayList<>());
             recent.removeIf(earlier -> clause.first.fromNanos() - earlier.lastNanos > ALIKE_NANOS);
             Optional<Clause> alike =
                     recent.stream().filter(earlier -> earlier.isAlike(clause)).findFirst();
@@ -118,7 +148,8 @@ static List<Line> fold(ServiceHistory service) {
                     .add(clause);
         for (List<Clause> same : byKey.values()) {
             // The state in which a loop ends has its own line.
-            if (same.getLast().first.untilNanos() == Span.OPEN && same.getLast().kind.aspect != StateKind.Aspect.NONE) same.removeLast();
+            if (same.getLast().first.untilNanos() == Span.OPEN
+                    && same.getLast().kind.aspect != StateKind.Aspect.NONE) same.removeLast();
             if (same.size() < MIN_LOOP_COUNT) continue;
             Clause first = same.getFirst();
             first.repetitions = same.size();
@@ -147,85 +178,105 @@ static List<Line> fold(ServiceHistory service) {
 
     private Line toLine(List<Clause> clauses) {
         Clause first = clauses.getFirst();
-        return new Line(first.first.fromNanos() - shards.startNanos(), first.subjects.stream().filter(name -> !name.isEmpty()).toList(),
-        clauses.stream().map(Clause::toRecord).toList(),
-        clauses.stream().mapToInt(clause -> clause.changeCount).sum(),
-        clauses.stream().mapToInt(clause -> weightOf(clause).ordinal()).max().orElseThrow(),
-        clauses.stream().anyMatch(clause -> clause.isNotable));
-}
-
-private Weight weightOf(Clause clause) {
-    State state = clause.first.state();
-    Weight weight = switch (clause.kind) {
-        case DOWN, PAUSED, MASTER, ACTION, FAULT -> Weight.KEY;
-        case UP, REFUSING, SWITCHED, SLOT_OPEN, FAILING -> Weight.MAJOR;
-        case WAITING, SUSPECTS, CANDIDATE, PLATFORM -> Weight.MINOR;
-        case SETBACK -> clause.repetitions > 1 ? Weight.MAJOR : Weight.NORMAL;
-        default -> Weight.NORMAL;
-    };
-    if (clause.isMomentary()) return Weight.MOMENTARY;
-    boolean isCause = weight == Weight.KEY || state instanceof State.GaveUp || state instanceof State.ProbeKill;
-    if (isCause && keySorts.add(state instanceof State.Down ? state : state.getClass())) return Weight.FIRST;
-    return isCause || clause.isNotable ? Weight.KEY : weight;
-}
-
-/// Spans that are told by one predicate.
-private final class Clause {
-    final Span<?> first;
-    final StateKind kind;
-    final SortedSet<String> subjects = new TreeSet<>();
-    final SortedSet<String> peers = new TreeSet<>();
-    int changeCount = 1;
-    int repetitions = 1;
-    long lastNanos;
-    long shortestNanos;
-    long longestNanos;
-    boolean isOpen;
-    boolean isNotable;
-
-    Clause(Span<?> span) {
-        first = span;
-        kind = span.kind();
-        isNotable = notable.contains(span);
-        subjects.add(span.subject());
-        peers.add(span.state().peer());
-        lastNanos = span.fromNanos();
-        boolean isUnended = span.untilNanos() == Span.OPEN;
-        isOpen = isUnended || (kind == StateKind.FAILING && span.untilNanos() >= shards.healedNanos());
-        longestNanos = Math.max(0, isUnended ? shards.healedNanos() - span.fromNanos() : span.nanos());
-        shortestNanos = longestNanos;
+        return new Line(
+                first.first.fromNanos() - shards.startNanos(),
+                first.subjects.stream().filter(name -> !name.isEmpty()).toList(),
+                clauses.stream().map(Clause::toRecord).toList(),
+                clauses.stream().mapToInt(clause -> clause.changeCount).sum(),
+                clauses.stream().mapToInt(clause -> weightOf(clause).ordinal()).max().orElseThrow(),
+                clauses.stream().anyMatch(clause -> clause.isNotable));
     }
 
-    /// Returns what two clauses must have in common to be told as one.
-    List<Object> sort() {
-        Object shown = switch (first.state()) {
-            case State.Suspects _, State.Convicts _, State.Replica _ -> kind;
-            case State.Stalled stall -> stall.cause();
-            case State.Dropped drop -> drop.reason();
-            case State other -> other;
-        };
-        return List.of(shown, isMomentary());
+    private Weight weightOf(Clause clause) {
+        State state = clause.first.state();
+        Weight weight =
+                switch (clause.kind) {
+                    case DOWN, PAUSED, MASTER, ACTION, FAULT -> Weight.KEY;
+                    case UP, REFUSING, SWITCHED, SLOT_OPEN, FAILING -> Weight.MAJOR;
+                    case WAITING, SUSPECTS, CANDIDATE, PLATFORM -> Weight.MINOR;
+                    case SETBACK -> clause.repetitions > 1 ? Weight.MAJOR : Weight.NORMAL;
+                    default -> Weight.NORMAL;
+                };
+        if (clause.isMomentary()) return Weight.MOMENTARY;
+        boolean isCause =
+                weight == Weight.KEY
+                        || state instanceof State.GaveUp
+                        || state instanceof State.ProbeKill;
+        if (isCause && keySorts.add(state instanceof State.Down ? state : state.getClass()))
+            return Weight.FIRST;
+        return isCause || clause.isNotable ? Weight.KEY : weight;
     }
 
-    Line.Clause toRecord() {
-        // The answer gives the length of the longest outage.
-        boolean isTold = first.state() instanceof State.Failing clients && clients.isLongestOutage();
-        var length = new Line.Length(shortestNanos, longestNanos, isOpen && repetitions == 1);
-        return new Line.Clause(first.state(), List.copyOf(peers), Optional.of(length).filter(_ -> (TIMED.contains(kind) && !isTold) || isMomentary()), repetitions, lastNanos - shards.startNanos());
-    }
+    /// Spans that are told by one predicate.
+    private final class Clause {
+        final Span<?> first;
+        final StateKind kind;
+        final SortedSet<String> subjects = new TreeSet<>();
+        final SortedSet<String> peers = new TreeSet<>();
+        int changeCount = 1;
+        int repetitions = 1;
+        long lastNanos;
+        long shortestNanos;
+        long longestNanos;
+        boolean isOpen;
+        boolean isNotable;
 
-    boolean isOpinion() {
-        return kind.aspect == StateKind.Aspect.OPINION;
-    }
+        Clause(Span<?> span) {
+            first = span;
+            kind = span.kind();
+            isNotable = notable.contains(span);
+            subjects.add(span.subject());
+            peers.add(span.state().peer());
+            lastNanos = span.fromNanos();
+            boolean isUnended = span.untilNanos() == Span.OPEN;
+            isOpen =
+                    isUnended
+                            || (kind == StateKind.FAILING
+                                    && span.untilNanos() >= shards.healedNanos());
+            longestNanos =
+                    Math.max(0, isUnended ? shards.healedNanos() - span.fromNanos() : span.nanos());
+            shortestNanos = longestNanos;
+        }
 
-    boolean isMomentary() {
-        return switch (kind) {
-            case INITIAL_MASTER, LOADING, LINK_DOWN, WAITING, SYNCING -> first.nanos() < SECOND_NANOS;
-            default -> false;
-        };
-    }
+        /// Returns what two clauses must have in common to be told as one.
+        List<Object> sort() {
+            Object shown =
+                    switch (first.state()) {
+                        case State.Suspects _, State.Convicts _, State.Replica _ -> kind;
+                        case State.Stalled stall -> stall.cause();
+                        case State.Dropped drop -> drop.reason();
+                        case State other -> other;
+                    };
+            return List.of(shown, isMomentary());
+        }
 
-    boolean isAlike(Clause later) {
+        Line.Clause toRecord() {
+            // The answer gives the length of the longest outage.
+            boolean isTold =
+                    first.state() instanceof State.Failing clients && clients.isLongestOutage();
+            var length = new Line.Length(shortestNanos, longestNanos, isOpen && repetitions == 1);
+            return new Line.Clause(
+                    first.state(),
+                    List.copyOf(peers),
+                    Optional.of(length)
+                            .filter(_ -> (TIMED.contains(kind) && !isTold) || isMomentary()),
+                    repetitions,
+                    lastNanos - shards.startNanos());
+        }
+
+        boolean isOpinion() {
+            return kind.aspect == StateKind.Aspect.OPINION;
+        }
+
+        boolean isMomentary() {
+            return switch (kind) {
+                case INITIAL_MASTER, LOADING, LINK_DOWN, WAITING, SYNCING ->
+                        first.nanos() < SECOND_NANOS;
+                default -> false;
+            };
+        }
+
+        boolean isAlike(Clause later) {
             boolean lastsAlike =
                     !TIMED.contains(kind)
                             || (isOpen == later.isOpen
@@ -260,7 +311,11 @@ private final class Clause {
 
         /// The other texts are quoted from the event log, and need not be predicates.
         private boolean canShareLine() {
-            return !isMomentary() && repetitions == 1 && !first.subject().isEmpty() && kind.aspect != StateKind.Aspect.NONE && kind.aspect != StateKind.Aspect.FAULT;
-}
+            return !isMomentary()
+                    && repetitions == 1
+                    && !first.subject().isEmpty()
+                    && kind.aspect != StateKind.Aspect.NONE
+                    && kind.aspect != StateKind.Aspect.FAULT;
+        }
     }
 }

@@ -15,8 +15,7 @@ public final class MissedGoals {
                 .filter(goal ->
                         LimitCheck.of(goal, Criteria.NONE, rows, rows.size()).outcome()
                                 == Outcome.VIOLATED)
-                .map(goal ->
-                        Harm.Kind.OTHER.of(0, goal.text()))
+                .map(goal -> Harm.Kind.OTHER.of(0, goal.text()))
                 .toList();
     }
 }

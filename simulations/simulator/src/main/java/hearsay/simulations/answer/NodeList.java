@@ -2,7 +2,6 @@ package hearsay.simulations.answer;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedSet;
 
 /// Names several nodes in little space, as in `7001, 7003-7005`.
 final class NodeList {

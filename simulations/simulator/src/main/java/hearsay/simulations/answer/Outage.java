@@ -19,8 +19,7 @@ import java.util.stream.Stream;
 /// @param isOngoing true if writes never resumed
 /// @param causes in the order of time; none if the history does not explain the outage
 /// @param shard the index of its initial master
-public record Outage(
-        int slot, long nanos, boolean isOngoing, List<LossCause> causes, int shard) {
+public record Outage(int slot, long nanos, boolean isOngoing, List<LossCause> causes, int shard) {
 
     /// Minimum length of an outage. Shorter gaps count as slow replies.
     static final long MIN_OUTAGE_NANOS = 500_000_000;
@@ -43,10 +42,7 @@ public record Outage(
     static List<Outage> of(ServiceHistory service) {
         List<Outage> longest = new ArrayList<>();
         for (List<RangeHistory> ranges : service.rangesByShard())
-            ranges.stream()
-                    .flatMap(Outage::allOf)
-                    .max(BY_SEVERITY)
-                    .ifPresent(longest::add);
+            ranges.stream().flatMap(Outage::allOf).max(BY_SEVERITY).ifPresent(longest::add);
         longest.sort(BY_SEVERITY.reversed());
         return longest;
     }
@@ -63,10 +59,12 @@ public record Outage(
     }
 
     /// Returns a name such as `the group mymaster`.
-String describeShard(WorldPlan world) {
-if (world.isCluster()) return "the shard of slot " + slot;
-return world.sentinelPlan().sentinels() > 0 ? "the group " + world.masterName(shard) : "the service";
-}
+    String describeShard(WorldPlan world) {
+        if (world.isCluster()) return "the shard of slot " + slot;
+        return world.sentinelPlan().sentinels() > 0
+                ? "the group " + world.masterName(shard)
+                : "the service";
+    }
 
     /// Where vacancies overlap, the time counts for the earlier one.
     private static List<LossCause> findCauses(RangeHistory range, Downtime.Period period) {

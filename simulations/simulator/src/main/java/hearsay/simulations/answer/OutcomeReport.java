@@ -1,7 +1,4 @@
 package hearsay.simulations.answer;
-import hearsay.simulations.world.WorldPlan;
-import java.util.stream.Stream;
-import hearsay.simulations.scenario.Scenario;
 
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
@@ -10,10 +7,12 @@ import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Unit;
 import hearsay.simulations.scenario.OperationResult;
 import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.statistics.Distribution;
 import hearsay.simulations.statistics.Sample;
 import hearsay.simulations.testbed.OperationState;
 import hearsay.simulations.text.Durations;
+import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -28,6 +27,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /// Summarizes runs as an answer to "what happens when …?": how long clients could not write, and
 /// what was lost.
@@ -53,11 +53,11 @@ public final class OutcomeReport {
     private final List<String> sentences = new ArrayList<>();
 
     private final Scenario scenario;
-private final WorldPlan world;
+    private final WorldPlan world;
 
-private OutcomeReport(Scenario scenario, List<RunSummary> all, List<RunRow> allRows) {
-this.scenario = scenario;
-world = scenario.world();
+    private OutcomeReport(Scenario scenario, List<RunSummary> all, List<RunRow> allRows) {
+        this.scenario = scenario;
+        world = scenario.world();
         this.all = all;
         runs = all.stream().filter(run -> !run.verdict().hasGap()).toList();
         rows = allRows.stream().filter(row -> !row.hasGap()).toList();
@@ -69,7 +69,8 @@ world = scenario.world();
     }
 
     /// Describes one or more runs of a scenario with different seeds.
-    public static Findings findings(Scenario scenario, List<RunSummary> runs, List<RunRow> rows) { var report = new OutcomeReport(scenario,List.copyOf(runs), rows);
+    public static Findings findings(Scenario scenario, List<RunSummary> runs, List<RunRow> rows) {
+        var report = new OutcomeReport(scenario, List.copyOf(runs), rows);
         return new Findings(
                 report.collect(report::reportServers),
                 report.collect(report::reportClients),
@@ -117,7 +118,7 @@ world = scenario.world();
     private void reportDetails() {
         if (recovery().areDetails()) recovery().sentences().forEach(this::addSentence);
         guarantees().stream().filter(this::isMinor).forEach(this::reportGuarantee);
-reportLostShare();
+        reportLostShare();
 
         runs.stream()
                 .filter(run -> run.lost().orElse(0) > 0 && run.emptyRestarts().isEmpty())
@@ -125,7 +126,8 @@ reportLostShare();
                 .ifPresent(run ->
                         addSentence(
                                 "The number of lost writes depends on the load: here "
-                                        + ClientLoad.describe(scenario.workloads(), run.blockedRate())
+                                        + ClientLoad.describe(
+                                                scenario.workloads(), run.blockedRate())
                                         + "."));
         List<String> ideas = all.isEmpty() ? List.of() : ideasOf(Courses.worstOf(all));
         if (!ideas.isEmpty())
@@ -133,15 +135,23 @@ reportLostShare();
     }
 
     private List<String> ideasOf(RunSummary run) {
-return Stream.concat(run.alarms().stream().map(alarm -> AlarmText.of(alarm, world).remedy()), run.missedFailover().map(missed -> missed.remedy(world)).stream()).filter(idea -> !idea.isEmpty()).distinct().toList();
-}
+        return Stream.concat(
+                        run.alarms().stream().map(alarm -> AlarmText.of(alarm, world).remedy()),
+                        run.missedFailover().map(missed -> missed.remedy(world)).stream())
+                .filter(idea -> !idea.isEmpty())
+                .distinct()
+                .toList();
+    }
 
-private void reportAlarms() {
+    private void reportAlarms() {
         List<RunSummary> alarmedRuns = all.stream().filter(run -> !run.alarms().isEmpty()).toList();
         if (alarmedRuns.isEmpty()) return;
         RunSummary first = alarmedRuns.getFirst();
-        List<String> alarms = first.alarms().stream().map(alarm -> AlarmText.of(alarm, world).sentence()).toList();
-if (all.size() == 1) alarms.forEach(this::addSentence);
+        List<String> alarms =
+                first.alarms().stream()
+                        .map(alarm -> AlarmText.of(alarm, world).sentence())
+                        .toList();
+        if (all.size() == 1) alarms.forEach(this::addSentence);
         else
             addSentence(
                     "%s of %s runs went wrong. With seed %s: %s"
@@ -245,7 +255,12 @@ if (all.size() == 1) alarms.forEach(this::addSentence);
         List<RunSummary> recovered = withOutage(0, false);
         if (recovered.isEmpty()) return;
         List<Outage> outages = recovered.stream().map(run -> run.outages().getFirst()).toList();
-        boolean isOneShard = outages.stream().map(outage -> world.isCluster() ? outage.slot() : outage.shard()).distinct().count() == 1;
+        boolean isOneShard =
+                outages.stream()
+                                .map(outage -> world.isCluster() ? outage.slot() : outage.shard())
+                                .distinct()
+                                .count()
+                        == 1;
         String shard = isOneShard ? outages.getFirst().describeShard(world) : "one shard";
         boolean isExplained = outages.stream().noneMatch(outage -> outage.causes().isEmpty());
         boolean hasOneCause = outages.stream().map(Outage::causes).distinct().count() == 1;
@@ -419,15 +434,27 @@ if (all.size() == 1) alarms.forEach(this::addSentence);
     }
 
     /// The headline has the number of lost writes, so their share is a detail.
-private void reportLostShare() {
-List<RunSummary> lossyRuns = all.stream().filter(run -> run.lost().orElse(0) > 0).toList();
-if (lossyRuns.isEmpty()) return;
-RunSummary worst = worst(lossyRuns, run -> run.lost().orElse(0));
-String writes = String.format(Locale.ROOT, "%,.0f of %,.0f acknowledged writes", worst.lost().orElse(0), worst.acknowledgedWrites().orElse(0));
-addSentence(all.size() == 1 ? writes + " were lost." : "%sacknowledged writes were lost: at worst %s, with seed %s.".formatted(runCountPrefix(lossyRuns.size(), all.size()), writes, worst.seed()));
-}
+    private void reportLostShare() {
+        List<RunSummary> lossyRuns = all.stream().filter(run -> run.lost().orElse(0) > 0).toList();
+        if (lossyRuns.isEmpty()) return;
+        RunSummary worst = worst(lossyRuns, run -> run.lost().orElse(0));
+        String writes =
+                String.format(
+                        Locale.ROOT,
+                        "%,.0f of %,.0f acknowledged writes",
+                        worst.lost().orElse(0),
+                        worst.acknowledgedWrites().orElse(0));
+        addSentence(
+                all.size() == 1
+                        ? writes + " were lost."
+                        : "%sacknowledged writes were lost: at worst %s, with seed %s."
+                                .formatted(
+                                        runCountPrefix(lossyRuns.size(), all.size()),
+                                        writes,
+                                        worst.seed()));
+    }
 
-private String describeUndone(OtherWrites.Lost write, RunSummary run) {
+    private String describeUndone(OtherWrites.Lost write, RunSummary run) {
         return "%sthe %s on %s was undone."
                 .formatted(
                         all.size() == 1 ? "" : "With seed %s, ".formatted(run.seed()),

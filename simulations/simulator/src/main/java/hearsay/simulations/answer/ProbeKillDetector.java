@@ -1,25 +1,18 @@
 package hearsay.simulations.answer;
-import hearsay.simulations.timeline.Timeline;
-import hearsay.simulations.timeline.State;
-import hearsay.simulations.timeline.Span;
-import hearsay.simulations.scenario.RunResult;
-import java.util.Optional;
-import hearsay.simulations.answer.Alarm.Activity;
 
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.PlatformEvents;
+import hearsay.simulations.answer.Alarm.Activity;
 import hearsay.simulations.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.kubernetes.Probe;
-import hearsay.simulations.text.ByteSizes;
-import hearsay.simulations.text.Durations;
-import hearsay.simulations.world.Platform;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.timeline.Span;
+import hearsay.simulations.timeline.State;
+import hearsay.simulations.timeline.Timeline;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /// Finds containers that the kubelet killed, and what they were doing then.
 final class ProbeKillDetector {
@@ -33,13 +26,17 @@ final class ProbeKillDetector {
         Map<Reason, Map<String, Integer>> kills = new LinkedHashMap<>();
         for (var kill : timeline.all(State.ProbeKill.class))
             if (nodes.contains(kill.subject()))
-                kills.computeIfAbsent(reasonOf(kill, timeline), _ -> new TreeMap<>()).merge(kill.subject(), 1, Integer::sum);
+                kills.computeIfAbsent(reasonOf(kill, timeline), _ -> new TreeMap<>())
+                        .merge(kill.subject(), 1, Integer::sum);
         List<Alarm> found = new ArrayList<>();
-        kills.forEach((reason, counts) -> found.add(new Alarm.ProbeKills(reason.probe, reason.activity, reason.stall, counts)));
+        kills.forEach((reason, counts) ->
+                found.add(
+                        new Alarm.ProbeKills(reason.probe, reason.activity, reason.stall, counts)));
         for (boolean isSaving : List.of(true, false)) {
             Map<String, Long> killed = new TreeMap<>();
             for (var kill : timeline.all(State.GracePeriodOver.class))
-                if (nodes.contains(kill.subject()) && stallAt(kill, timeline).equals(Optional.of(Cause.SAVE)) == isSaving)
+                if (nodes.contains(kill.subject())
+                        && stallAt(kill, timeline).equals(Optional.of(Cause.SAVE)) == isSaving)
                     killed.put(kill.subject(), kill.state().nanos());
             if (!killed.isEmpty()) found.add(new Alarm.GracePeriodKills(isSaving, killed));
         }
@@ -47,20 +44,28 @@ final class ProbeKillDetector {
     }
 
     private static Reason reasonOf(Span<State.ProbeKill> kill, Timeline timeline) {
-        var probe = kill.state().probe().equals(Probe.Kind.STARTUP.keyword()) ? Probe.Kind.STARTUP : Probe.Kind.LIVENESS;
-        Optional<Cause> stall = kill.state().wasBusy() ? Optional.of(Cause.SCRIPT) : stallAt(kill, timeline);
-        Activity activity = stall.map(cause -> cause == Cause.FREE ? Activity.FREEING : Activity.STALLED).orElseGet(() -> activityOf(kill.subject(), kill.fromNanos(), timeline));
+        var probe =
+                kill.state().probe().equals(Probe.Kind.STARTUP.keyword())
+                        ? Probe.Kind.STARTUP
+                        : Probe.Kind.LIVENESS;
+        Optional<Cause> stall =
+                kill.state().wasBusy() ? Optional.of(Cause.SCRIPT) : stallAt(kill, timeline);
+        Activity activity =
+                stall.map(cause -> cause == Cause.FREE ? Activity.FREEING : Activity.STALLED)
+                        .orElseGet(() -> activityOf(kill.subject(), kill.fromNanos(), timeline));
         return new Reason(probe, activity, stall);
     }
 
     private static Optional<Cause> stallAt(Span<?> kill, Timeline timeline) {
-        return timeline.at(kill.fromNanos(), kill.subject(), State.Stalled.class).map(State.Stalled::cause);
+        return timeline.at(kill.fromNanos(), kill.subject(), State.Stalled.class)
+                .map(State.Stalled::cause);
     }
 
     private static Activity activityOf(String node, long nanos, Timeline timeline) {
         if (timeline.isAt(nanos, node, State.Paused.class)) return Activity.PAUSED;
         boolean isSyncing = timeline.isAt(nanos, node, State.Syncing.class);
-        if (timeline.isAt(nanos, node, State.Loading.class)) return isSyncing ? Activity.LOADING_FROM_MASTER : Activity.LOADING_FROM_DISK;
+        if (timeline.isAt(nanos, node, State.Loading.class))
+            return isSyncing ? Activity.LOADING_FROM_MASTER : Activity.LOADING_FROM_DISK;
         return isSyncing ? Activity.SYNCING : Activity.OTHER;
     }
 }

@@ -54,9 +54,9 @@ public record RunSummary(
         Optional<StaleMaster> staleMaster,
         List<EmptyRestartDetector.EmptyRestart> emptyRestarts,
         boolean hasEmptiedShard,
-        
         Verdict verdict,
-        List<Alarm> alarms, boolean lacksFailover,
+        List<Alarm> alarms,
+        boolean lacksFailover,
         List<Evidence> evidence,
         MemoryFindings memory,
         Optional<RecoverySummary> recovery,
@@ -68,9 +68,9 @@ public record RunSummary(
     public RunSummary {
         guarantees = List.copyOf(guarantees);
         outages = List.copyOf(outages);
-        
+
         emptyRestarts = List.copyOf(emptyRestarts);
-        
+
         alarms = List.copyOf(alarms);
         evidence = List.copyOf(evidence);
         harms = List.copyOf(harms);
@@ -82,8 +82,6 @@ public record RunSummary(
         return verdict.hasAllowedFailure();
     }
 
-    
-
     public Readings readings(List<Metric> metrics) {
         return new Readings(metrics, evidence, this::readUnreported);
     }
@@ -94,9 +92,7 @@ public record RunSummary(
             return verdict.breaches(metric);
         return Reading.exact(
                 verdict.endsInOutage()
-                        ? Math.max(
-                                1,
-                                outages.stream().filter(Outage::isOngoing).count())
+                        ? Math.max(1, outages.stream().filter(Outage::isOngoing).count())
                         : 0);
     }
 
@@ -136,10 +132,10 @@ public record RunSummary(
         var staleMaster = StaleMaster.of(result);
 
         List<EmptyRestartDetector.EmptyRestart> emptyRestarts = EmptyRestartDetector.of(result);
-        
+
         boolean isLossPending = EmptyRestartDetector.lostOnlyAtFinalHealing(result, emptyRestarts);
         var connections = ConnectionFindings.of(result);
-List<GuaranteeResult> guarantees = GuaranteeResult.of(result);
+        List<GuaranteeResult> guarantees = GuaranteeResult.of(result);
         List<Alarm> alarms = Alarms.of(result, outages);
         boolean hasProblems =
                 !alarms.isEmpty()
@@ -162,7 +158,6 @@ List<GuaranteeResult> guarantees = GuaranteeResult.of(result);
                 staleMaster,
                 emptyRestarts,
                 EmptyRestartDetector.hasEmptiedShard(result),
-                
                 Verdict.of(
                         result,
                         RunDoubts.of(result),

@@ -60,7 +60,8 @@ record StaleMaster(String node, boolean wasPartitioned, long writes, boolean ack
                 .formatted(
                         node,
                         acknowledgedAll
-                                ? "the lost writes" : "at least " + Unit.COUNT.format(writes) + " of the lost writes",
+                                ? "the lost writes"
+                                : "at least " + Unit.COUNT.format(writes) + " of the lost writes",
                         wasPartitioned ? "cut off" : "replaced");
     }
 }

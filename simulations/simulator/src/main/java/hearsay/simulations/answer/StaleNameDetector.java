@@ -1,14 +1,9 @@
 package hearsay.simulations.answer;
-import hearsay.simulations.timeline.State;
 
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.PlatformEvents.Cause;
-import hearsay.simulations.network.DnsPlan;
 import hearsay.simulations.shard.Downtime;
-import hearsay.simulations.shard.RangeHistory;
 import hearsay.simulations.shard.ServiceHistory;
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.timeline.State;
 import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,7 +14,7 @@ import java.util.Optional;
 
 /// Finds the name whose outdated answer was served longest during an outage that it can explain.
 /// Names are stale after every change, which matters only if clients notice.
-final class StaleNameDetector  {
+final class StaleNameDetector {
 
     /// A shorter time is lost in a failover or a pod's start.
     private static final long MIN_NANOS = 5_000_000_000L;
@@ -47,30 +42,49 @@ final class StaleNameDetector  {
 
     private StaleNameDetector() {}
 
-static Optional<Alarm> find(WorldPlan world, ServiceHistory service) {
-    Map<String, Period> current = new HashMap<>(); // never iterated
-    List<Period> periods = new ArrayList<>();
-    for (var answer : service.whole().all(State.StaleName.class)) {
-        String name = answer.state().name();
-        long nanos = answer.fromNanos();
-        var outage = findOutage(world, service, name, nanos);
-        if (outage.isEmpty()) continue;
-        var last = current.get(name);
-        long fromNanos = last != null && nanos - last.untilNanos <= MAX_GAP_NANOS ? last.fromNanos : nanos;
-        periods.add(new Period(name, answer.state().cache() == Cause.CLIENT_CACHE, fromNanos, nanos, outage.get()));
-        current.put(name, periods.getLast());
+    static Optional<Alarm> find(WorldPlan world, ServiceHistory service) {
+        Map<String, Period> current = new HashMap<>(); // never iterated
+        List<Period> periods = new ArrayList<>();
+        for (var answer : service.whole().all(State.StaleName.class)) {
+            String name = answer.state().name();
+            long nanos = answer.fromNanos();
+            var outage = findOutage(world, service, name, nanos);
+            if (outage.isEmpty()) continue;
+            var last = current.get(name);
+            long fromNanos =
+                    last != null && nanos - last.untilNanos <= MAX_GAP_NANOS
+                            ? last.fromNanos
+                            : nanos;
+            periods.add(
+                    new Period(
+                            name,
+                            answer.state().cache() == Cause.CLIENT_CACHE,
+                            fromNanos,
+                            nanos,
+                            outage.get()));
+            current.put(name, periods.getLast());
+        }
+        return periods.stream()
+                .filter(period -> period.explainsOutage() && period.nanos() >= MIN_NANOS)
+                .max(Comparator.comparingLong(Period::nanos))
+                .map(longest ->
+                        new Alarm.StaleName(longest.name, longest.isClientCache, longest.nanos()));
     }
-    return periods.stream().filter(period -> period.explainsOutage() && period.nanos() >= MIN_NANOS).max(Comparator.comparingLong(Period::nanos))
-            .map(longest -> new Alarm.StaleName(longest.name, longest.isClientCache, longest.nanos()));
-}
 
-/// A node's name concerns its own shard; that of a Sentinel or an endpoint concerns all.
-private static Optional<Downtime.Period> findOutage(WorldPlan world, ServiceHistory service, String name, long nanos) {
-    Optional<Integer> shard = service.shards().nodes().stream()
-            .filter(node -> world.platform().kubernetes().isPresent() && world.podName(Integer.parseInt(node)).equals(name))
-            .findFirst().map(node -> service.shards().shardOf(node, nanos));
-    return service.ranges().stream().filter(range -> shard.isEmpty() || range.owner() == shard.get())
-            .flatMap(range -> range.downtime().atLeast(MIN_NANOS).stream())
-            .filter(outage -> outage.fromNanos() <= nanos && nanos <= outage.untilNanos()).findFirst();
-}
+    /// A node's name concerns its own shard; that of a Sentinel or an endpoint concerns all.
+    private static Optional<Downtime.Period> findOutage(
+            WorldPlan world, ServiceHistory service, String name, long nanos) {
+        Optional<Integer> shard =
+                service.shards().nodes().stream()
+                        .filter(node ->
+                                world.platform().kubernetes().isPresent()
+                                        && world.podName(Integer.parseInt(node)).equals(name))
+                        .findFirst()
+                        .map(node -> service.shards().shardOf(node, nanos));
+        return service.ranges().stream()
+                .filter(range -> shard.isEmpty() || range.owner() == shard.get())
+                .flatMap(range -> range.downtime().atLeast(MIN_NANOS).stream())
+                .filter(outage -> outage.fromNanos() <= nanos && nanos <= outage.untilNanos())
+                .findFirst();
+    }
 }

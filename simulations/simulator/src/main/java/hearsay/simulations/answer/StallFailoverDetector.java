@@ -1,19 +1,12 @@
 package hearsay.simulations.answer;
-import hearsay.simulations.timeline.State;
-import hearsay.simulations.timeline.Span;
-import hearsay.simulations.shard.ServiceHistory;
 
-import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.PlatformEvents.Cause;
-import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.shard.LossCause;
+import hearsay.simulations.shard.ServiceHistory;
 import hearsay.simulations.shard.ShardHistory;
-import hearsay.simulations.text.ByteSizes;
-import hearsay.simulations.text.Durations;
-import hearsay.simulations.world.DataPlan;
+import hearsay.simulations.timeline.Span;
+import hearsay.simulations.timeline.State;
 import hearsay.simulations.world.WorldPlan;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /// Finds masters that were replaced because work of their own kept them from answering.
@@ -22,25 +15,44 @@ record StallFailoverDetector(WorldPlan world, ServiceHistory service) {
     private static final long ELECTION_NANOS = 2_000_000_000L;
 
     Optional<Alarm> find() {
-        var fatal = service.shards().failovers().stream().flatMap(each -> findCause(each).stream()).toList();
-        int forks = (int) fatal.stream().skip(1).filter(stall -> stall.state().cause() == Cause.FORK).count();
-        return fatal.stream().findFirst().map(first -> new Alarm.StallFailover(first.subject(), first.state().cause(), forks));
+        var fatal =
+                service.shards().failovers().stream()
+                        .flatMap(each -> findCause(each).stream())
+                        .toList();
+        int forks =
+                (int)
+                        fatal.stream()
+                                .skip(1)
+                                .filter(stall -> stall.state().cause() == Cause.FORK)
+                                .count();
+        return fatal.stream()
+                .findFirst()
+                .map(first ->
+                        new Alarm.StallFailover(first.subject(), first.state().cause(), forks));
     }
 
     private Optional<Span<State.Stalled>> findCause(ShardHistory.Failover failover) {
-        if (failover.cause() == LossCause.DOWN || failover.cause() == LossCause.ORDERED) return Optional.empty();
+        if (failover.cause() == LossCause.DOWN || failover.cause() == LossCause.ORDERED)
+            return Optional.empty();
         return service.whole().all(failover.master(), State.Stalled.class).reversed().stream()
                 .filter(stall -> stall.fromNanos() <= failover.electedNanos())
-                .filter(stall -> endOf(stall) - stall.fromNanos() >= world.detectionTimeout().toNanos())
-                .findFirst().filter(stall -> endOf(stall) >= failover.electedNanos() - ELECTION_NANOS);
+                .filter(stall ->
+                        endOf(stall) - stall.fromNanos() >= world.detectionTimeout().toNanos())
+                .findFirst()
+                .filter(stall -> endOf(stall) >= failover.electedNanos() - ELECTION_NANOS);
     }
 
     /// Outside a cluster, a master that answers BUSY still counts as down.
     private long endOf(Span<?> stall) {
         long endNanos = stall.fromNanos();
         for (var vacancy : service.shards().vacancies()) {
-            boolean isStall = vacancy.cause() == LossCause.PAUSED || (vacancy.cause() == LossCause.BUSY && !world.isCluster());
-            if (isStall && vacancy.master().equals(stall.subject()) && vacancy.fromNanos() <= endNanos) endNanos = Math.max(endNanos, vacancy.untilNanos());
+            boolean isStall =
+                    vacancy.cause() == LossCause.PAUSED
+                            || (vacancy.cause() == LossCause.BUSY && !world.isCluster());
+            if (isStall
+                    && vacancy.master().equals(stall.subject())
+                    && vacancy.fromNanos() <= endNanos)
+                endNanos = Math.max(endNanos, vacancy.untilNanos());
         }
         return endNanos;
     }

@@ -1,10 +1,11 @@
 package hearsay.simulations.answer;
-import hearsay.simulations.eventlog.VoteDenialText;
-import hearsay.simulations.timeline.State;
-import java.util.Locale;
-import hearsay.simulations.text.Durations;
-import java.time.Duration;
+
 import hearsay.simulations.eventlog.PlatformEvents.Cause;
+import hearsay.simulations.eventlog.VoteDenialText;
+import hearsay.simulations.text.Durations;
+import hearsay.simulations.timeline.State;
+import java.time.Duration;
+import java.util.Locale;
 
 /// Words the states of a timeline, as predicates in the past tense.
 public final class StateText {
@@ -17,38 +18,57 @@ public final class StateText {
 
     /// Returns the node of a span, its number of clients, or "" for the whole world.
     public static String subjectOf(String node, State state) {
-        return state instanceof State.Failing clients ? Words.counted(clients.clientCount(), "client") : node;
+        return state instanceof State.Failing clients
+                ? Words.counted(clients.clientCount(), "client")
+                : node;
     }
 
     /// Returns the reply to a command if it has several lines, and otherwise "".
     public static String replyOf(State state) {
-        return state instanceof State.Answered answer && answer.reply().lines().count() > 1 ? answer.reply() : "";
+        return state instanceof State.Answered answer && answer.reply().lines().count() > 1
+                ? answer.reply()
+                : "";
     }
 
     /// @param hasRemarks false to leave out errors and repetitions
     public static String of(Line line, boolean hasRemarks) {
         String subject = subjectOf(NodeList.of(line.subjects()), line.clauses().getFirst().state());
-        String predicates = Words.list(line.clauses().stream().map(clause -> of(clause, hasRemarks)).toList());
+        String predicates =
+                Words.list(line.clauses().stream().map(clause -> of(clause, hasRemarks)).toList());
         return subject.isEmpty() ? predicates : subject + " " + predicates;
     }
 
     private static String of(Line.Clause clause, boolean hasRemarks) {
         if (clause.state() instanceof State.InitialMaster && clause.length().isPresent())
-            return "ran as a master for its first " + Durations.formatNanos(clause.length().get().longestNanos());
-        String text = predicate(clause.state(), NodeList.of(clause.peers())) + clause.length().map(StateText::of).orElse("");
+            return "ran as a master for its first "
+                    + Durations.formatNanos(clause.length().get().longestNanos());
+        String text =
+                predicate(clause.state(), NodeList.of(clause.peers()))
+                        + clause.length().map(StateText::of).orElse("");
         if (!hasRemarks) return text;
         text += remark(clause.state());
-        return clause.repetitions() == 1 ? text : "%s (%s times until %s)".formatted(text, clause.repetitions(), Durations.formatSeconds(clause.lastNanos() / 1e9, 1));
+        return clause.repetitions() == 1
+                ? text
+                : "%s (%s times until %s)"
+                        .formatted(
+                                text,
+                                clause.repetitions(),
+                                Durations.formatSeconds(clause.lastNanos() / 1e9, 1));
     }
 
     private static String of(Line.Length length) {
         if (length.isOpen()) return " until the end";
         String longest = Durations.formatNanos(length.longestNanos());
-        return (longest.equals(Durations.formatNanos(length.shortestNanos())) ? " for " : " for up to ") + longest;
+        return (longest.equals(Durations.formatNanos(length.shortestNanos()))
+                        ? " for "
+                        : " for up to ")
+                + longest;
     }
 
     private static String remark(State state) {
-        return state instanceof State.LinkDown link && !link.error().isEmpty() ? " (" + link.error() + ")" : "";
+        return state instanceof State.LinkDown link && !link.error().isEmpty()
+                ? " (" + link.error() + ")"
+                : "";
     }
 
     private static String predicate(State state, String peers) {
@@ -76,31 +96,54 @@ public final class StateText {
             case State.FullySynced _ -> "replaced its data by a full sync";
             case State.PartiallySynced _ -> "caught up by a partial sync";
             case State.Unlinked _ -> "no longer replicated";
-            case State.Dropped drop -> drop.reason() == State.Drop.TIMEOUT ? "dropped a replica after repl-timeout" : "dropped a replica whose output buffer was full";
+            case State.Dropped drop ->
+                    drop.reason() == State.Drop.TIMEOUT
+                            ? "dropped a replica after repl-timeout"
+                            : "dropped a replica whose output buffer was full";
             case State.Serving _ -> "served clients";
             case State.Refusing _ -> "refused clients (CLUSTERDOWN)";
-            case State.Suspects opinion -> (opinion.isSentinel() ? "saw %s down (SDOWN)" : "suspected %s (PFAIL)").formatted(peer);
-            case State.Convicts opinion -> (opinion.isSentinel() ? "had a quorum against %s (ODOWN)" : "marked %s as failed (FAIL)").formatted(peer);
+            case State.Suspects opinion ->
+                    (opinion.isSentinel() ? "saw %s down (SDOWN)" : "suspected %s (PFAIL)")
+                            .formatted(peer);
+            case State.Convicts opinion ->
+                    (opinion.isSentinel()
+                                    ? "had a quorum against %s (ODOWN)"
+                                    : "marked %s as failed (FAIL)")
+                            .formatted(peer);
             case State.Trusts _ -> "trusted " + peer + " again";
             case State.Candidate _ -> "asked for votes";
-            case State.VoteRefused vote -> "refused its vote to " + peer + ": " + VoteDenialText.reword(vote.reason());
-            case State.ElectionStalled(var reason) -> "could not take over yet (%s)".formatted(reason.name().toLowerCase(Locale.ROOT).replace('_', ' '));
+            case State.VoteRefused vote ->
+                    "refused its vote to " + peer + ": " + VoteDenialText.reword(vote.reason());
+            case State.ElectionStalled(var reason) ->
+                    "could not take over yet (%s)"
+                            .formatted(reason.name().toLowerCase(Locale.ROOT).replace('_', ' '));
             case State.Overtaken _ -> "lost its epoch to " + peer;
             case State.OrderAbandoned _ -> "gave up its manual failover";
             case State.GotAddress _ -> "got the primary address";
-            case State.Leads leader -> "led the failover of " + leader.group() + (leader.isForced() ? " by order" : " with %s of %s votes".formatted(leader.votes(), leader.voters()));
-            case State.GaveUp(var group, var reason) -> "gave up the failover of %s (%s)".formatted(group, reason);
+            case State.Leads leader ->
+                    "led the failover of "
+                            + leader.group()
+                            + (leader.isForced()
+                                    ? " by order"
+                                    : " with %s of %s votes"
+                                            .formatted(leader.votes(), leader.voters()));
+            case State.GaveUp(var group, var reason) ->
+                    "gave up the failover of %s (%s)".formatted(group, reason);
             case State.Switched(var group, var master) -> "announced " + master + " for " + group;
             case State.Demoted _ -> "demoted " + peer;
-            case State.Migrating(int first, int last, var target) -> "migration of " + slots(first, last) + " to " + target;
+            case State.Migrating(int first, int last, var target) ->
+                    "migration of " + slots(first, last) + " to " + target;
             case State.Migrated(int first, int last) -> "took over " + slots(first, last);
             case State.MigrationFailed(var migration) -> "failed its " + migration.text();
-            case State.SlotOpen(int slot, var node, boolean isImport) -> "slot %s on %s %s".formatted(slot, node, isImport ? "importing" : "migrating");
+            case State.SlotOpen(int slot, var node, boolean isImport) ->
+                    "slot %s on %s %s".formatted(slot, node, isImport ? "importing" : "migrating");
             case State.SlotClosed _ -> "end of the migration";
             case State.Answered answer -> of(answer);
             case State.Failing clients -> "got " + String.join(" or ", clients.errors());
-            case State.Deleted(var cause) -> cause == Cause.DELETION ? "is deleted" : "is deleted by the " + cause;
-            case State.GracePeriodOver(long nanos) -> "has not exited within " + Durations.format(Duration.ofNanos(nanos));
+            case State.Deleted(var cause) ->
+                    cause == Cause.DELETION ? "is deleted" : "is deleted by the " + cause;
+            case State.GracePeriodOver(long nanos) ->
+                    "has not exited within " + Durations.format(Duration.ofNanos(nanos));
             case State.Rollout(var cause) -> "the " + cause + " begins";
             case State.RolloutComplete(var cause) -> "the " + cause + " is complete";
             case State.Quoted event -> event.quote();
@@ -120,11 +163,23 @@ public final class StateText {
 
     private static String of(State.Master master) {
         if (master.peer().isEmpty()) return "became a master";
-        return "replaced %s as master%s%s".formatted(master.peer(), master.slots().isEmpty() ? "" : " of " + master.slots(), master.votes() == 0 ? "" : " with " + Words.counted(master.votes(), "vote"));
+        return "replaced %s as master%s%s"
+                .formatted(
+                        master.peer(),
+                        master.slots().isEmpty() ? "" : " of " + master.slots(),
+                        master.votes() == 0
+                                ? ""
+                                : " with " + Words.counted(master.votes(), "vote"));
     }
 
     private static String of(State.Answered answer) {
-        return "answered %s%s:%s".formatted(answer.command(), answer.slowNanos() > 0 ? " after " + Durations.formatNanos(answer.slowNanos()) : "", replyOf(answer).isEmpty() ? " " + answer.reply() : "");
+        return "answered %s%s:%s"
+                .formatted(
+                        answer.command(),
+                        answer.slowNanos() > 0
+                                ? " after " + Durations.formatNanos(answer.slowNanos())
+                                : "",
+                        replyOf(answer).isEmpty() ? " " + answer.reply() : "");
     }
 
     private static String slots(int first, int last) {

@@ -1,17 +1,16 @@
 package hearsay.simulations.answer;
-import java.util.stream.Stream;
-import hearsay.simulations.workload.ConnectionOptions.OnReadOnly;
-import hearsay.simulations.check.Invariants;
-import hearsay.simulations.check.InvariantResult;
-import hearsay.simulations.workload.ConnectionOptions;
-import hearsay.node.proxy.OldConnections;
 
+import hearsay.node.proxy.OldConnections;
+import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.recovery.LoadReport;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.shard.ShardHistory.Failover;
 import hearsay.simulations.status.Durability;
+import hearsay.simulations.workload.ConnectionOptions;
+import hearsay.simulations.workload.ConnectionOptions.OnReadOnly;
 import hearsay.simulations.workload.RetryOptions;
 import hearsay.simulations.workload.Workload;
 import hearsay.simulations.world.WorldPlan;
@@ -20,6 +19,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Derives from a run the settings that are worth a second run, the most promising first. A wrong
 /// guess costs only that run.
@@ -36,19 +36,24 @@ final class Suggestions {
         world = result.scenario().world();
     }
 
-    static List<Suggestion> of(RunResult result, List<Alarm> alarms, List<Outage> outages, ConnectionFindings connections) {
+    static List<Suggestion> of(
+            RunResult result,
+            List<Alarm> alarms,
+            List<Outage> outages,
+            ConnectionFindings connections) {
         var all = new Suggestions(result);
-        
+
         alarms.forEach(all::suggestAgainst);
         all.suggestAgainstBacklog();
         if (MetricId.LOST_WRITES.find(result.metrics()).orElse(0) > 0) all.suggestAgainstLoss();
         all.suggestForClients(outages, connections.oldConnections());
-all.suggestFasterFailover(alarms);
+        all.suggestFasterFailover(alarms);
         return List.copyOf(all.found);
     }
 
-    private void suggestAgainst(Alarm alarm) { switch (alarm) {
-case Alarm.NoRecovery _, Alarm.EmptiedShards _ -> {}
+    private void suggestAgainst(Alarm alarm) {
+        switch (alarm) {
+            case Alarm.NoRecovery _, Alarm.EmptiedShards _ -> {}
             case Alarm.ProbeKills _ -> {
                 add(PODS + "liveness.check=responds");
                 add(PODS + "liveness.failures=30");
@@ -115,23 +120,43 @@ case Alarm.NoRecovery _, Alarm.EmptiedShards _ -> {}
     }
 
     private void suggestForClients(List<Outage> outages, List<OldConnections> modes) {
-    List<ConnectionOptions> clients = Stream.concat(result.scenario().workloads().stream().map(Workload::connection), result.scenario().programs().stream().map(program -> program.connection())).toList();
-    boolean ranTwice = result.verdicts().stream().anyMatch(verdict -> verdict instanceof InvariantResult.Violated && List.of(Invariants.RUNS_ONCE, Invariants.NOTHING_TWICE).contains(verdict.invariant()));
-    if (ranTwice && clients.stream().anyMatch(ConnectionOptions::resend)) add("workloads.connection.resend=no");
-    if (outages.isEmpty()) return;
-    boolean isOngoing = outages.getFirst().isOngoing();
-    if (isOngoing && mayStayWithReplacedMaster(clients)) add("workloads.connection.refresh=5s");
-    if (isOngoing && modes.contains(OldConnections.READONLY) && clients.stream().anyMatch(client -> client.onReadOnly() == OnReadOnly.RETRY)) add("workloads.connection.on-readonly=reconnect");
-    if (modes.contains(OldConnections.SILENT) && clients.stream().anyMatch(client -> client.socketTimeout().isEmpty())) add("workloads.connection.socket-timeout=1s");
-}
+        List<ConnectionOptions> clients =
+                Stream.concat(
+                                result.scenario().workloads().stream().map(Workload::connection),
+                                result.scenario().programs().stream()
+                                        .map(program -> program.connection()))
+                        .toList();
+        boolean ranTwice =
+                result.verdicts().stream()
+                        .anyMatch(verdict ->
+                                verdict instanceof InvariantResult.Violated
+                                        && List.of(Invariants.RUNS_ONCE, Invariants.NOTHING_TWICE)
+                                                .contains(verdict.invariant()));
+        if (ranTwice && clients.stream().anyMatch(ConnectionOptions::resend))
+            add("workloads.connection.resend=no");
+        if (outages.isEmpty()) return;
+        boolean isOngoing = outages.getFirst().isOngoing();
+        if (isOngoing && mayStayWithReplacedMaster(clients)) add("workloads.connection.refresh=5s");
+        if (isOngoing
+                && modes.contains(OldConnections.READONLY)
+                && clients.stream().anyMatch(client -> client.onReadOnly() == OnReadOnly.RETRY))
+            add("workloads.connection.on-readonly=reconnect");
+        if (modes.contains(OldConnections.SILENT)
+                && clients.stream().anyMatch(client -> client.socketTimeout().isEmpty()))
+            add("workloads.connection.socket-timeout=1s");
+    }
 
-private boolean mayStayWithReplacedMaster(List<ConnectionOptions> clients) {
-    return world.managed().isEmpty() && !result.shards().failovers().isEmpty()
-            && result.load().filter(load -> load.summary().backlog().remains()).isEmpty()
-            && clients.stream().filter(ConnectionOptions::isShared).flatMap(client -> client.library().stream()).anyMatch(library -> library.refresh().isEmpty());
-}
+    private boolean mayStayWithReplacedMaster(List<ConnectionOptions> clients) {
+        return world.managed().isEmpty()
+                && !result.shards().failovers().isEmpty()
+                && result.load().filter(load -> load.summary().backlog().remains()).isEmpty()
+                && clients.stream()
+                        .filter(ConnectionOptions::isShared)
+                        .flatMap(client -> client.library().stream())
+                        .anyMatch(library -> library.refresh().isEmpty());
+    }
 
-private void suggestFasterFailover(List<Alarm> alarms) {
+    private void suggestFasterFailover(List<Alarm> alarms) {
         if (world.isStandalone() || world.managed().isPresent()) return;
         List<Failover> failovers = result.shards().failovers();
         if (result.shards().findMissedFailover().isPresent()) {
@@ -140,8 +165,7 @@ private void suggestFasterFailover(List<Alarm> alarms) {
         }
         Duration timeout = world.detectionTimeout();
         // A master that stalls has its own remedy, and a shorter timeout would replace it sooner.
-        boolean hasStalled =
-                alarms.stream().anyMatch(Alarm.StallFailover.class::isInstance);
+        boolean hasStalled = alarms.stream().anyMatch(Alarm.StallFailover.class::isInstance);
         if (!hasStalled && failovers.stream().anyMatch(Failover::isNeedless))
             suggestTimeout(timeout.multipliedBy(4));
         if ((!hasStalled || !result.scenario().criteria().limits().isEmpty())

@@ -1,15 +1,12 @@
 package hearsay.simulations.answer;
-import hearsay.simulations.timeline.Transfers;
-import hearsay.simulations.timeline.State;
 
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.text.ByteSizes;
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.timeline.State;
+import hearsay.simulations.timeline.Transfers;
 import hearsay.simulations.world.DataPlan;
-import hearsay.simulations.world.FullSyncTime;
 import hearsay.simulations.world.WorldPlan;
 import java.util.Comparator;
 import java.util.List;
@@ -18,7 +15,7 @@ import java.util.stream.IntStream;
 
 /// Finds a replica that is or was stuck in a full-sync loop, by counting the full syncs that its
 /// master caused by dropping it.
-final class SyncLoopDetector  {
+final class SyncLoopDetector {
 
     /// One full sync is normal after a start, and another one after a fault.
     private static final int THRESHOLD = 3;
@@ -44,19 +41,31 @@ final class SyncLoopDetector  {
     }
 
     Optional<Alarm> find() {
-    List<Transfers> looping = replicas.stream().filter(this::isInLoop).toList();
-    return looping.stream().max(Comparator.comparingInt(replica -> dropsOf(replica).size()))
-            .map(worst -> new Alarm.SyncLoop(worst.node(), dropsOf(worst), hasRecovered(worst),
-                    looping.stream().filter(other -> other != worst).map(Transfers::node).toList(), outrunsLink()));
-}
+        List<Transfers> looping = replicas.stream().filter(this::isInLoop).toList();
+        return looping.stream()
+                .max(Comparator.comparingInt(replica -> dropsOf(replica).size()))
+                .map(worst ->
+                        new Alarm.SyncLoop(
+                                worst.node(),
+                                dropsOf(worst),
+                                hasRecovered(worst),
+                                looping.stream()
+                                        .filter(other -> other != worst)
+                                        .map(Transfers::node)
+                                        .toList(),
+                                outrunsLink()));
+    }
 
-/// Returns a drop that caused a full sync, if no replica loops.
-Optional<State.Dropped> findSingleDrop() {
-    return replicas.stream().filter(replica -> !dropsOf(replica).isEmpty()).findFirst().filter(_ -> find().isEmpty())
-            .map(replica -> new State.Dropped(replica.node(), dropsOf(replica).getLast()));
-}
+    /// Returns a drop that caused a full sync, if no replica loops.
+    Optional<State.Dropped> findSingleDrop() {
+        return replicas.stream()
+                .filter(replica -> !dropsOf(replica).isEmpty())
+                .findFirst()
+                .filter(_ -> find().isEmpty())
+                .map(replica -> new State.Dropped(replica.node(), dropsOf(replica).getLast()));
+    }
 
-private static List<State.Drop> dropsOf(Transfers replica) {
+    private static List<State.Drop> dropsOf(Transfers replica) {
         return replica.fullSyncs().stream().flatMap(sync -> sync.cause().stream()).toList();
     }
 
@@ -71,7 +80,7 @@ private static List<State.Drop> dropsOf(Transfers replica) {
 
     /// The replicas share the bandwidth of their master, whereas a fault limits each path.
     private boolean outrunsLink() {
-double writes = world.platform().data().orElse(DataPlan.EMPTY).writes();
+        double writes = world.platform().data().orElse(DataPlan.EMPTY).writes();
         long shared = world.hardware().bandwidth();
         return (shared > 0 && shared <= writes * Math.max(1, world.replicas()))
                 || run.injectedFaults().stream()

@@ -1,17 +1,15 @@
 package hearsay.simulations.answer;
-import java.util.Set;
-import hearsay.simulations.scenario.RunResult;
-import java.util.Collections;
 
+import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.text.Durations;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.function.ToIntFunction;
-import java.util.stream.Stream;
 
 /// The lines of a timeline, of which some may have been left out.
 ///
@@ -28,7 +26,8 @@ public record TimelineText(List<Line> lines, int omittedCount, boolean isBrief) 
         return new TimelineText(LineFolder.fold(run.service()), 0, false);
     }
 
-    /// Keeps the lines that matter most, and of those the ones nearest to the start and the end. No line takes the room that was too small for a weightier one.
+    /// Keeps the lines that matter most, and of those the ones nearest to the start and the end. No
+    /// line takes the room that was too small for a weightier one.
     ///
     /// @param maxRows the rows on the screen, including one that counts the rest
     /// @param rowsOf returns the rows that a line of text takes
@@ -42,14 +41,26 @@ public record TimelineText(List<Line> lines, int omittedCount, boolean isBrief) 
             if (rows > room) minWeight = line.weight();
             else if (kept.add(line)) room -= rows;
         }
-        int omitted = lines.stream().filter(line -> !kept.contains(line)).mapToInt(Line::changeCount).sum();
-        return new TimelineText(lines.stream().filter(kept::contains).toList(), omittedCount + omitted, true);
+        int omitted =
+                lines.stream()
+                        .filter(line -> !kept.contains(line))
+                        .mapToInt(Line::changeCount)
+                        .sum();
+        return new TimelineText(
+                lines.stream().filter(kept::contains).toList(), omittedCount + omitted, true);
     }
 
     private List<Line> byPriority() {
         List<Line> ordered = new ArrayList<>();
-        for (int weight : lines.stream().map(Line::weight).distinct().sorted(Comparator.reverseOrder()).toList()) {
-            var equal = new ArrayDeque<>(lines.stream().filter(line -> line.weight() == weight).toList());
+        for (int weight :
+                lines.stream()
+                        .map(Line::weight)
+                        .distinct()
+                        .sorted(Comparator.reverseOrder())
+                        .toList()) {
+            var equal =
+                    new ArrayDeque<>(
+                            lines.stream().filter(line -> line.weight() == weight).toList());
             for (boolean isFirst = true; !equal.isEmpty(); isFirst = !isFirst)
                 ordered.add(isFirst ? equal.removeFirst() : equal.removeLast());
         }
@@ -63,7 +74,9 @@ public record TimelineText(List<Line> lines, int omittedCount, boolean isBrief) 
     public List<String> format() {
         List<String> text = new ArrayList<>();
         lines.forEach(line -> text.addAll(format(line, isBrief)));
-        if (omittedCount > 0) text.add(" ".repeat(10) + "(%s.)".formatted(Words.counted(omittedCount, "more change")));
+        if (omittedCount > 0)
+            text.add(
+                    " ".repeat(10) + "(%s.)".formatted(Words.counted(omittedCount, "more change")));
         return text;
     }
 
@@ -71,10 +84,19 @@ public record TimelineText(List<Line> lines, int omittedCount, boolean isBrief) 
         List<String> reply = line.reply();
         int shown = cuts && reply.size() > MAX_REPLY_LINES + 1 ? MAX_REPLY_LINES : reply.size();
         List<String> text = new ArrayList<>();
-        text.add("%8s  %s".formatted(Durations.formatSeconds(line.nanos() / 1e9, 1), StateText.of(line, true)));
+        text.add(
+                "%8s  %s"
+                        .formatted(
+                                Durations.formatSeconds(line.nanos() / 1e9, 1),
+                                StateText.of(line, true)));
         reply.subList(0, shown).forEach(part -> text.add(REPLY_INDENT + part));
-        if (shown < reply.size()) text.add(REPLY_INDENT + "… %s more lines".formatted(reply.size() - shown));
-        if (cuts) text.replaceAll(row -> row.length() <= MAX_LINE_LENGTH ? row : row.substring(0, MAX_LINE_LENGTH) + "…");
+        if (shown < reply.size())
+            text.add(REPLY_INDENT + "… %s more lines".formatted(reply.size() - shown));
+        if (cuts)
+            text.replaceAll(row ->
+                    row.length() <= MAX_LINE_LENGTH
+                            ? row
+                            : row.substring(0, MAX_LINE_LENGTH) + "…");
         return text;
     }
 }

@@ -1,23 +1,15 @@
 package hearsay.simulations.answer;
-import hearsay.simulations.world.WorldPlan;
-import hearsay.simulations.timeline.Timeline;
-import hearsay.simulations.timeline.StateKind;
-import hearsay.simulations.timeline.State;
-import hearsay.simulations.timeline.Span;
-import hearsay.simulations.serverlog.IncompatibleSnapshotMatcher;
 
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.LogLine;
-import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.scenario.OperationResult;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.serverlog.ServerEvent;
-import java.util.LinkedHashMap;
+import hearsay.simulations.timeline.Span;
+import hearsay.simulations.timeline.State;
+import hearsay.simulations.timeline.StateKind;
+import hearsay.simulations.timeline.Timeline;
+import hearsay.simulations.world.WorldPlan;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 
 /// The outcome of upgrading nodes to another version.
 ///
@@ -34,16 +26,34 @@ public record UpgradeOutcome(String version, int count, long nanos, Optional<Sto
         Timeline timeline = result.service().whole();
         var stopped = timeline.all(State.UpgradeStopped.class).stream().findFirst();
         long endNanos = stopped.map(Span::fromNanos).orElse(Span.OPEN);
-        var steps = timeline.all(State.Upgraded.class).stream().filter(step -> step.fromNanos() < endNanos).toList();
+        var steps =
+                timeline.all(State.Upgraded.class).stream()
+                        .filter(step -> step.fromNanos() < endNanos)
+                        .toList();
         if (steps.isEmpty()) return Optional.empty();
         String version = steps.getLast().state().version();
         int count = (int) steps.stream().map(Span::subject).distinct().count();
         if (stopped.isEmpty())
-            return Optional.of(new UpgradeOutcome(version, count, durationNanos(timeline), Optional.empty())).filter(_ -> result.operations().stream().allMatch(OperationResult::isCompleted));
+            return Optional.of(
+                            new UpgradeOutcome(
+                                    version, count, durationNanos(timeline), Optional.empty()))
+                    .filter(_ ->
+                            result.operations().stream().allMatch(OperationResult::isCompleted));
         String node = stopped.get().subject();
-        String line = timeline.all(node, State.SnapshotRefused.class).stream().filter(span -> span.beganIn(steps.getLast().fromNanos(), endNanos + 1)).findFirst().map(span -> span.state().line()).orElse("");
-        var stop = new Stop(node, !timeline.isAt(endNanos - 1, node, State.Down.class), line, stopped.get().state().rolledBack());
-        return Optional.of(new UpgradeOutcome(version, count - stop.rolledBack.size(), 0, Optional.of(stop)));
+        String line =
+                timeline.all(node, State.SnapshotRefused.class).stream()
+                        .filter(span -> span.beganIn(steps.getLast().fromNanos(), endNanos + 1))
+                        .findFirst()
+                        .map(span -> span.state().line())
+                        .orElse("");
+        var stop =
+                new Stop(
+                        node,
+                        !timeline.isAt(endNanos - 1, node, State.Down.class),
+                        line,
+                        stopped.get().state().rolledBack());
+        return Optional.of(
+                new UpgradeOutcome(version, count - stop.rolledBack.size(), 0, Optional.of(stop)));
     }
 
     /// Measures from the first step until the last node is back, and in sync if it has a peer.
@@ -53,8 +63,11 @@ public record UpgradeOutcome(String version, int count, long nanos, Optional<Sto
         boolean awaitsSync = false;
         for (Span<?> span : timeline.spans()) {
             boolean isStart = span.kind() == StateKind.UP;
-            boolean isSynced = span.kind() == StateKind.FULLY_SYNCED || span.kind() == StateKind.PARTIALLY_SYNCED;
-            if (span.state() instanceof State.Upgraded || span.kind() == StateKind.DOWN) startNanos = Math.min(startNanos, span.fromNanos());
+            boolean isSynced =
+                    span.kind() == StateKind.FULLY_SYNCED
+                            || span.kind() == StateKind.PARTIALLY_SYNCED;
+            if (span.state() instanceof State.Upgraded || span.kind() == StateKind.DOWN)
+                startNanos = Math.min(startNanos, span.fromNanos());
             if (isStart || (awaitsSync && isSynced)) {
                 endNanos = span.fromNanos();
                 awaitsSync = isStart;
@@ -69,10 +82,25 @@ public record UpgradeOutcome(String version, int count, long nanos, Optional<Sto
 
     /// Returns a sentence that starts in lower case.
     String describe(WorldPlan world) {
-        if (stop.isEmpty()) return "%s%s %s %s now.".formatted(count == world.nodeCount() ? "all " : "", Words.counted(count, "node"), count == 1 ? "runs" : "run", version);
+        if (stop.isEmpty())
+            return "%s%s %s %s now."
+                    .formatted(
+                            count == world.nodeCount() ? "all " : "",
+                            Words.counted(count, "node"),
+                            count == 1 ? "runs" : "run",
+                            version);
         Stop why = stop.get();
         String problem = why.hasStarted ? "does not follow its master" : "does not start";
-        return "the upgrade to %s stops after %s of %s nodes, and %s %s back to %s: %s %s.".formatted(version, count, world.nodeCount(), String.join(", ", why.rolledBack), why.rolledBack.size() == 1 ? "goes" : "go",
-                world.directives().getOrDefault("hearsay-version", ServerVersion.DEFAULT.id()), why.node, why.line.isEmpty() ? problem : "logs \"" + why.line + "\"");
+        return "the upgrade to %s stops after %s of %s nodes, and %s %s back to %s: %s %s."
+                .formatted(
+                        version,
+                        count,
+                        world.nodeCount(),
+                        String.join(", ", why.rolledBack),
+                        why.rolledBack.size() == 1 ? "goes" : "go",
+                        world.directives()
+                                .getOrDefault("hearsay-version", ServerVersion.DEFAULT.id()),
+                        why.node,
+                        why.line.isEmpty() ? problem : "logs \"" + why.line + "\"");
     }
 }

@@ -1,11 +1,13 @@
 package hearsay.simulations.answer;
-import java.util.Locale;
-import java.util.List;
+
 import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
 
 /// Small pieces of English that many sentences share.
 final class Words {
-    private static final List<String> TIMES = List.of("once", "twice", "three times", "four times", "five times");
+    private static final List<String> TIMES =
+            List.of("once", "twice", "three times", "four times", "five times");
 
     private Words() {}
 
@@ -14,10 +16,10 @@ final class Words {
     }
 
     static String capitalize(String text) {
-return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
-}
+        return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+    }
 
-/// Returns `7000, 7001 and 7002`.
+    /// Returns `7000, 7001 and 7002`.
     static String list(Collection<String> names) {
         List<String> all = List.copyOf(names);
         if (all.size() == 1) return all.getFirst();

@@ -1,5 +1,4 @@
 package hearsay.simulations.ask;
-import hearsay.simulations.scenario.RunPlan;
 
 import hearsay.client.connection.Reply;
 import hearsay.node.command.Commands;
@@ -7,6 +6,7 @@ import hearsay.node.dispatch.Flag;
 import hearsay.simulations.ask.CommandConsole.Route;
 import hearsay.simulations.ask.CommandConsole.Step;
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.scenario.RunPlan;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.testbed.Operator;
@@ -59,15 +59,26 @@ public final class PastConsole implements CommandConsole.Sender {
             Scenario scenario, long seed, Duration moment, Optional<String> node, String line) {
         List<byte[]> command = CommandConsole.parse(line);
         Route route =
-                ScenarioRun.start(RunPlan.of(scenario, seed), run -> run.interrupt(moment, (world, testbed) -> {
-                            var ports = world.processes().stream().map(Host::port).toList();
-                            var console =
-                                    new CommandConsole(
-                                            ports,
-                                            world.plan().isCluster(),
-                                            new PastConsole(world, testbed.openForViews()));
-                            return console.run(line, node.orElseGet(() -> firstRunning(world)));
-                        }));
+                ScenarioRun.start(
+                        RunPlan.of(scenario, seed),
+                        run ->
+                                run.interrupt(
+                                        moment,
+                                        (world, testbed) -> {
+                                            var ports =
+                                                    world.processes().stream()
+                                                            .map(Host::port)
+                                                            .toList();
+                                            var console =
+                                                    new CommandConsole(
+                                                            ports,
+                                                            world.plan().isCluster(),
+                                                            new PastConsole(
+                                                                    world, testbed.openForViews()));
+                                            return console.run(
+                                                    line,
+                                                    node.orElseGet(() -> firstRunning(world)));
+                                        }));
         Step last = route.steps().getLast();
         boolean isAccepted =
                 last.reply().filter(reply -> !(reply instanceof Reply.Failure)).isPresent();

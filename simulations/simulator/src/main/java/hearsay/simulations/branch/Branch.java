@@ -1,11 +1,11 @@
 package hearsay.simulations.branch;
-import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.scenario.RunProgress;
-import hearsay.simulations.scenario.RunPlan;
 
 import hearsay.simulations.fault.Quantities;
 import hearsay.simulations.fault.ScheduledFault;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.ResultPair;
+import hearsay.simulations.scenario.RunPlan;
+import hearsay.simulations.scenario.RunProgress;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
@@ -64,19 +64,22 @@ public record Branch(RunResult original, RunResult changed, Duration at, long ha
 
     private record Checkpointed(RunResult result, long hashBefore) {}
 
-private static Checkpointed runWithCheckpoint(Scenario scenario, long seed, Duration at) {
-    List<Long> hashes = new ArrayList<>();
-    RunResult result = SeedRuns.of(RunPlan.of(scenario, seed).recorded(new RunProgress()), run -> run.setCheckpoint(at, hashes::add));
-    return new Checkpointed(result, hashes.isEmpty() ? hashBefore(scenario, seed, at) : hashes.getFirst());
-}
+    private static Checkpointed runWithCheckpoint(Scenario scenario, long seed, Duration at) {
+        List<Long> hashes = new ArrayList<>();
+        RunResult result =
+                SeedRuns.of(
+                        RunPlan.of(scenario, seed).recorded(new RunProgress()),
+                        run -> run.setCheckpoint(at, hashes::add));
+        return new Checkpointed(
+                result, hashes.isEmpty() ? hashBefore(scenario, seed, at) : hashes.getFirst());
+    }
 
-private static long hashBefore(Scenario scenario, long seed, Duration at) {
-    return ScenarioRun.start(RunPlan.of(scenario, seed), run -> run.hashBefore(at));
-}
+    private static long hashBefore(Scenario scenario, long seed, Duration at) {
+        return ScenarioRun.start(RunPlan.of(scenario, seed), run -> run.hashBefore(at));
+    }
 
-private static Branch of(RunResult original, long hashBefore,
-            Checkpointed changed,
-            Duration at) {
+    private static Branch of(
+            RunResult original, long hashBefore, Checkpointed changed, Duration at) {
         if (hashBefore != changed.hashBefore())
             throw new IllegalStateException(
                     "the runs differ before their branch point: seed "

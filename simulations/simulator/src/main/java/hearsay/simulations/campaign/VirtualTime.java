@@ -1,5 +1,4 @@
 package hearsay.simulations.campaign;
-import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.OutcomeReport;
@@ -9,12 +8,12 @@ import hearsay.simulations.report.ViolationFormatter;
 import hearsay.simulations.runner.Experiment;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.runner.Variant;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.workload.Program;
 import java.io.File;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package hearsay.simulations.check;
-import hearsay.simulations.eventlog.EventLog;
 
 import hearsay.client.demonstration.Breach;
 import hearsay.client.demonstration.Disturbance;
 import hearsay.client.demonstration.Entry;
+import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
 import hearsay.simulations.eventlog.WorldEvent;

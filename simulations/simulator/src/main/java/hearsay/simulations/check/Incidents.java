@@ -122,8 +122,7 @@ final class Incidents {
 
     void onLogEntry(EventLogEntry entry) {
         if (entry.is(Fact.Kind.FILE_UNREADABLE)) unreadableNodes.add(entry.source());
-        else if (damagesFiles(entry)
-                || entry.has(PlatformEvents.HAS_EMPTY_VOLUME, true))
+        else if (damagesFiles(entry) || entry.has(PlatformEvents.HAS_EMPTY_VOLUME, true))
             damagedNodes.add(entry.source());
         if (entry.fact() instanceof Fact.SlotsMoving(int first, int last))
             movedSlots = movedSlots.union(SlotSet.range(first, last));

@@ -1,12 +1,12 @@
 package hearsay.simulations.check;
-import hearsay.simulations.timeline.Transfers;
-import hearsay.simulations.timeline.Timeline;
-import hearsay.simulations.eventlog.NodeNames;
 
 import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.eventlog.NodeNames;
 import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.status.InspectedNode;
+import hearsay.simulations.timeline.Timeline;
+import hearsay.simulations.timeline.Transfers;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,8 +32,7 @@ record UnfinishedRecovery(InvariantContext context, List<EventLogEntry> entries,
     /// A kill by the memory limit is a fault, so the time without faults has not come.
     private Optional<String> findLateKill() {
         return entries.stream()
-                .filter(entry ->
-                        entry.has(PlatformEvents.CAUSE, PlatformEvents.Cause.MEMORY))
+                .filter(entry -> entry.has(PlatformEvents.CAUSE, PlatformEvents.Cause.MEMORY))
                 .filter(kill -> kill.nanos() > healedNanos || staysDown(kill))
                 .findFirst()
                 .map(_ -> "a node ran out of memory after the faults had healed");
@@ -75,7 +74,8 @@ record UnfinishedRecovery(InvariantContext context, List<EventLogEntry> entries,
 
     /// A sync delays its replica and the group as a whole. A node that loads its files may be a
     /// master, on which any other node can depend.
-    private boolean canDelay(Transfers node, String subject) { return node.node().equals(subject)
+    private boolean canDelay(Transfers node, String subject) {
+        return node.node().equals(subject)
                 || node.hasRestartedLast()
                 || context.nodes().stream().noneMatch(other -> other.name().equals(subject));
     }

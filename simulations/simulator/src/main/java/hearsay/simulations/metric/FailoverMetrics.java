@@ -1,19 +1,16 @@
 package hearsay.simulations.metric;
-import hearsay.simulations.timeline.Timeline;
-import hearsay.simulations.timeline.State;
 
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.Reading;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.EventNames;
-import hearsay.simulations.eventlog.SentinelMilestoneEvent;
 import hearsay.simulations.shard.ServiceHistory;
 import hearsay.simulations.shard.ShardHistory;
 import hearsay.simulations.shard.ShardHistory.Failover;
 import hearsay.simulations.text.Durations;
+import hearsay.simulations.timeline.State;
+import hearsay.simulations.timeline.Timeline;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -42,7 +39,8 @@ public final class FailoverMetrics {
                         shards.failovers().stream().filter(Failover::isNeedless).count()));
         metrics.add(
                 MetricId.ELECTIONS.of(
-                        timeline.all(State.Candidate.class).size() + timeline.all(State.Leads.class).size()));
+                        timeline.all(State.Candidate.class).size()
+                                + timeline.all(State.Leads.class).size()));
         metrics.add(MetricId.REFUSED_VOTES.of(timeline.all(State.VoteRefused.class).size()));
         return metrics;
     }
@@ -105,6 +103,4 @@ public final class FailoverMetrics {
                 ? Double.NaN
                 : (earliest - failedNanos) / NANOS_PER_MILLI;
     }
-
-    
 }

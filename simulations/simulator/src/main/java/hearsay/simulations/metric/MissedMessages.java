@@ -1,5 +1,4 @@
 package hearsay.simulations.metric;
-import hearsay.simulations.timeline.StateKind;
 
 import hearsay.simulations.check.ClientCall;
 import hearsay.simulations.check.History;
@@ -8,7 +7,7 @@ import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Operation;
 import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Subscription;
-import hearsay.simulations.timeline.State;
+import hearsay.simulations.timeline.StateKind;
 import hearsay.simulations.timeline.Timeline;
 import java.util.HashSet;
 import java.util.List;
@@ -37,7 +36,10 @@ public final class MissedMessages {
                         .max()
                         .orElseThrow();
         boolean missesFault =
-                timeline.spans().stream().anyMatch(span -> FAULTS.contains(span.kind()) && span.fromNanos() >= until - MARGIN_NANOS);
+                timeline.spans().stream()
+                        .anyMatch(span ->
+                                FAULTS.contains(span.kind())
+                                        && span.fromNanos() >= until - MARGIN_NANOS);
         return List.of(
                 MetricId.MISSED_MESSAGES.of(
                         missesFault

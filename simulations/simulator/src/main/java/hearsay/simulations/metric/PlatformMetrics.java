@@ -1,25 +1,19 @@
 package hearsay.simulations.metric;
-import hearsay.simulations.timeline.Timeline;
-import hearsay.simulations.timeline.State;
-import hearsay.simulations.timeline.Span;
 
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.eventlog.PlatformEvents.Cause;
-import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.shard.ServiceHistory;
+import hearsay.simulations.timeline.Span;
+import hearsay.simulations.timeline.State;
+import hearsay.simulations.timeline.Timeline;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.World;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /// The metrics of a world with declared data or Kubernetes. A duration is absent if nothing of its
@@ -34,40 +28,55 @@ public final class PlatformMetrics {
         var platform = world.plan().platform();
         if (!platform.hasDataOrKubernetes()) return List.of();
         Timeline timeline = service.whole();
-var end = RunEnd.of(timeline, service.shards().healedNanos(), world.nanos());
-var syncs = new SyncMetrics(world, timeline, end);
-List<Metric> all = new ArrayList<>(syncs.counts());
-if (platform.data().filter(data -> data.size() > 0).isPresent()) all.add(MetricId.EMPTIED_SHARDS.of(countEmptiedShards(world)));
-if (platform.kubernetes().isPresent()) all.addAll(ofPods(timeline));
-timeline.all(State.Stalled.class).stream().filter(stall -> stall.state().cause() == Cause.FORK).mapToLong(stall -> stall.state().plannedNanos()).max()
-        .ifPresent(nanos -> all.add(MetricId.LONGEST_FORK.of(nanos / NANOS_PER_MILLI)));
-all.addAll(syncs.durations());
-longestOf(Cause.ROLLING_UPDATE, timeline, end).map(MetricId.ROLLING_UPDATE::of).ifPresent(all::add);
-longestOf(Cause.DRAIN, timeline, end).map(MetricId.DRAIN::of).ifPresent(all::add);
-return all;
-}
-
-private static List<Metric> ofPods(Timeline timeline) {
-    var unready = timeline.all(State.Unready.class);
-    long mostUnready = unready.stream().mapToLong(span -> unready.stream().filter(other -> other.isActiveAt(span.fromNanos())).count()).max().orElse(0);
-    return List.of(MetricId.PROBE_KILLS.of(timeline.all(State.ProbeKill.class).size()),
-            MetricId.GRACE_PERIOD_KILLS.of(timeline.all(State.GracePeriodOver.class).size()),
-            MetricId.CONTAINER_RESTARTS.of(timeline.all(State.ContainerRestarted.class).size()),
-            MetricId.REFUSED_EVICTIONS.of(timeline.all(State.EvictionRefused.class).size()),
-            MetricId.MOST_PODS_UNAVAILABLE.of(mostUnready));
-}
-
-private static Optional<Reading> longestOf(Cause kind, Timeline timeline, RunEnd end) {
-    var longest = new LongestDuration("a " + kind, end);
-    for (var rollout : timeline.all(State.Rollout.class)) {
-        if (rollout.state().cause() != kind) continue;
-        if (rollout.untilNanos() == Span.OPEN) longest.addUnfinished(rollout.fromNanos(), end.nanos());
-        else longest.addFinished(rollout.fromNanos(), rollout.untilNanos());
+        var end = RunEnd.of(timeline, service.shards().healedNanos(), world.nanos());
+        var syncs = new SyncMetrics(world, timeline, end);
+        List<Metric> all = new ArrayList<>(syncs.counts());
+        if (platform.data().filter(data -> data.size() > 0).isPresent())
+            all.add(MetricId.EMPTIED_SHARDS.of(countEmptiedShards(world)));
+        if (platform.kubernetes().isPresent()) all.addAll(ofPods(timeline));
+        timeline.all(State.Stalled.class).stream()
+                .filter(stall -> stall.state().cause() == Cause.FORK)
+                .mapToLong(stall -> stall.state().plannedNanos())
+                .max()
+                .ifPresent(nanos -> all.add(MetricId.LONGEST_FORK.of(nanos / NANOS_PER_MILLI)));
+        all.addAll(syncs.durations());
+        longestOf(Cause.ROLLING_UPDATE, timeline, end)
+                .map(MetricId.ROLLING_UPDATE::of)
+                .ifPresent(all::add);
+        longestOf(Cause.DRAIN, timeline, end).map(MetricId.DRAIN::of).ifPresent(all::add);
+        return all;
     }
-    return longest.reading();
-}
 
-/// Counts the shards whose slots an empty master serves, or whose nodes are all empty.
+    private static List<Metric> ofPods(Timeline timeline) {
+        var unready = timeline.all(State.Unready.class);
+        long mostUnready =
+                unready.stream()
+                        .mapToLong(span ->
+                                unready.stream()
+                                        .filter(other -> other.isActiveAt(span.fromNanos()))
+                                        .count())
+                        .max()
+                        .orElse(0);
+        return List.of(
+                MetricId.PROBE_KILLS.of(timeline.all(State.ProbeKill.class).size()),
+                MetricId.GRACE_PERIOD_KILLS.of(timeline.all(State.GracePeriodOver.class).size()),
+                MetricId.CONTAINER_RESTARTS.of(timeline.all(State.ContainerRestarted.class).size()),
+                MetricId.REFUSED_EVICTIONS.of(timeline.all(State.EvictionRefused.class).size()),
+                MetricId.MOST_PODS_UNAVAILABLE.of(mostUnready));
+    }
+
+    private static Optional<Reading> longestOf(Cause kind, Timeline timeline, RunEnd end) {
+        var longest = new LongestDuration("a " + kind, end);
+        for (var rollout : timeline.all(State.Rollout.class)) {
+            if (rollout.state().cause() != kind) continue;
+            if (rollout.untilNanos() == Span.OPEN)
+                longest.addUnfinished(rollout.fromNanos(), end.nanos());
+            else longest.addFinished(rollout.fromNanos(), rollout.untilNanos());
+        }
+        return longest.reading();
+    }
+
+    /// Counts the shards whose slots an empty master serves, or whose nodes are all empty.
     private static long countEmptiedShards(World world) {
         Map<Integer, List<Host>> shards = new TreeMap<>();
         for (var host : world.hosts())

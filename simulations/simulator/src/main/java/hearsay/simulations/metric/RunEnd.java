@@ -1,11 +1,8 @@
 package hearsay.simulations.metric;
+
+import hearsay.simulations.timeline.State;
 import hearsay.simulations.timeline.Timeline;
 import java.util.stream.Stream;
-import hearsay.simulations.timeline.State;
-
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.WorldEvent;
-import java.util.List;
 
 /// The two moments that can cut a duration short.
 ///
@@ -16,7 +13,9 @@ record RunEnd(long healedNanos, boolean hasLiftedFault, long nanos) {
 
     static RunEnd of(Timeline timeline, long healedNanos, long nanos) {
         boolean hasLiftedFault =
-                Stream.of(State.Healed.class, State.Resumed.class).flatMap(type -> timeline.all(type).stream()).anyMatch(span -> span.fromNanos() == healedNanos);
+                Stream.of(State.Healed.class, State.Resumed.class)
+                        .flatMap(type -> timeline.all(type).stream())
+                        .anyMatch(span -> span.fromNanos() == healedNanos);
         return new RunEnd(healedNanos, hasLiftedFault, nanos);
     }
 

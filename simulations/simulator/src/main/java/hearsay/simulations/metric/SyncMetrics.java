@@ -1,11 +1,11 @@
 package hearsay.simulations.metric;
-import hearsay.simulations.timeline.Transfers;
-import hearsay.simulations.timeline.Transfer;
-import hearsay.simulations.timeline.Timeline;
 
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
+import hearsay.simulations.timeline.Timeline;
+import hearsay.simulations.timeline.Transfer;
+import hearsay.simulations.timeline.Transfers;
 import hearsay.simulations.world.ReplicationLag;
 import hearsay.simulations.world.World;
 import java.util.ArrayList;
@@ -32,7 +32,9 @@ final class SyncMetrics {
         return List.of(
                 MetricId.UNFINISHED_FULL_SYNCS.of(
                         syncs.stream()
-                                .filter(sync -> !sync.isFinished() || sync.end() == Transfer.End.LOADED_AND_UNLINKED)
+                                .filter(sync ->
+                                        !sync.isFinished()
+                                                || sync.end() == Transfer.End.LOADED_AND_UNLINKED)
                                 .count()));
     }
 
@@ -42,8 +44,7 @@ final class SyncMetrics {
         for (var node : nodes) {
             add(node, syncsOf(node), syncs);
             add(node, node.loads(), loads);
-            if (endsInLoop(node) || node.endsSyncing())
-                syncs.addOutstanding();
+            if (endsInLoop(node) || node.endsSyncing()) syncs.addOutstanding();
         }
         List<Metric> metrics = new ArrayList<>();
         syncs.reading().map(MetricId.LONGEST_FULL_SYNC::of).ifPresent(metrics::add);

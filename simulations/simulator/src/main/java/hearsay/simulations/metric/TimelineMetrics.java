@@ -1,6 +1,4 @@
 package hearsay.simulations.metric;
-import hearsay.simulations.timeline.StateKind;
-import hearsay.simulations.timeline.Span;
 
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
@@ -8,7 +6,9 @@ import hearsay.simulations.check.Reading;
 import hearsay.simulations.shard.ServiceHistory;
 import hearsay.simulations.shard.ShardHistory;
 import hearsay.simulations.shard.ShardHistory.Tenure;
+import hearsay.simulations.timeline.Span;
 import hearsay.simulations.timeline.State;
+import hearsay.simulations.timeline.StateKind;
 import hearsay.simulations.timeline.Timeline;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +24,7 @@ public final class TimelineMetrics {
     private TimelineMetrics() {}
 
     /// @param others the metrics of the run so far
-    public static List<Metric> of(
-            ServiceHistory service, boolean isCluster, List<Metric> others) {
+    public static List<Metric> of(ServiceHistory service, boolean isCluster, List<Metric> others) {
         Reading withoutReplica = timeWithoutReplica(service.shards(), service.timeline());
         if (MetricId.PEAK_REPLICATION_LAG.find(others).orElse(0)
                 > withoutReplica.high() + MAX_LAG_MILLIS)
@@ -34,19 +33,29 @@ public final class TimelineMetrics {
                             withoutReplica.seen(),
                             "a replica fell behind although its link was up");
         long start = service.shards().startNanos();
-        List<Metric> metrics = new ArrayList<>(List.of(
-MetricId.FULL_SYNCS.of(countAfter(start, service.whole().all(State.Syncing.class))),
-MetricId.PARTIAL_SYNCS.of(countAfter(start, service.whole().all(State.PartiallySynced.class))),
+        List<Metric> metrics =
+                new ArrayList<>(
+                        List.of(
+                                MetricId.FULL_SYNCS.of(
+                                        countAfter(
+                                                start, service.whole().all(State.Syncing.class))),
+                                MetricId.PARTIAL_SYNCS.of(
+                                        countAfter(
+                                                start,
+                                                service.whole().all(State.PartiallySynced.class))),
                                 MetricId.TIME_WITHOUT_REPLICA.of(withoutReplica)));
-        if (isCluster) metrics.add(MetricId.TIME_WITH_OPEN_SLOT.of(timeWithOpenSlot(service.shards(), service.timeline())));
+        if (isCluster)
+            metrics.add(
+                    MetricId.TIME_WITH_OPEN_SLOT.of(
+                            timeWithOpenSlot(service.shards(), service.timeline())));
         return metrics;
     }
 
     private static long countAfter(long nanos, List<? extends Span<?>> spans) {
-return spans.stream().filter(span -> span.fromNanos() > nanos).count();
-}
+        return spans.stream().filter(span -> span.fromNanos() > nanos).count();
+    }
 
-private static Reading timeWithOpenSlot(ShardHistory shards, Timeline timeline) {
+    private static Reading timeWithOpenSlot(ShardHistory shards, Timeline timeline) {
         long nanos = 0;
         long countedUntil = shards.startNanos();
         for (Span<?> span : timeline.spans()) {

@@ -1,12 +1,11 @@
 package hearsay.simulations.museum;
-import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.limit.Judgement;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.time.Duration;
 import java.util.List;
 

@@ -51,11 +51,7 @@ public final class LiveData {
             inferred.stream().skip(inferredCount).filter(isSeen.negate()).forEach(notable::add);
             inferredCount = inferred.size();
             update.put(
-                    "periods",
-                    PeriodRows.of(
-                            Timeline.of(eventLog), 0,
-                            nodes,
-                            ScenarioClock.ZERO));
+                    "periods", PeriodRows.of(Timeline.of(eventLog), 0, nodes, ScenarioClock.ZERO));
         }
         return update.put("events", eventLogRows.nextRows(eventLog.entries(), eventLog.names()))
                 .putAll(trafficRows.nextRows(notable, seen.routine()))

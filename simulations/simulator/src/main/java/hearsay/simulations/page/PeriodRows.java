@@ -1,30 +1,48 @@
 package hearsay.simulations.page;
-import hearsay.simulations.answer.StateText;
-import hearsay.simulations.timeline.StateKind;
-import hearsay.simulations.timeline.Span;
 
 import static hearsay.simulations.page.PageData.time;
 
+import hearsay.simulations.answer.StateText;
 import hearsay.simulations.eventlog.ScenarioClock;
-import hearsay.simulations.timeline.State;
+import hearsay.simulations.timeline.Span;
+import hearsay.simulations.timeline.StateKind;
 import hearsay.simulations.timeline.Timeline;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
-/// Writes the states of a timeline that a node's role does not show: start, end or null, node, state, text.
+/// Writes the states of a timeline that a node's role does not show: start, end or null, node,
+/// state, text.
 final class PeriodRows {
-    private static final Set<StateKind> DRAWN = Set.of(StateKind.LOADING, StateKind.LINK_DOWN, StateKind.WAITING, StateKind.SYNCING, StateKind.STALLED, StateKind.TILT, StateKind.SAVE_FAILING, StateKind.SLOT_OPEN, StateKind.FAULT);
+    private static final Set<StateKind> DRAWN =
+            Set.of(
+                    StateKind.LOADING,
+                    StateKind.LINK_DOWN,
+                    StateKind.WAITING,
+                    StateKind.SYNCING,
+                    StateKind.STALLED,
+                    StateKind.TILT,
+                    StateKind.SAVE_FAILING,
+                    StateKind.SLOT_OPEN,
+                    StateKind.FAULT);
 
     private PeriodRows() {}
 
-    static List<List<?>> of(Timeline timeline, long startNanos, NodeNumbers nodes, ScenarioClock clock) {
+    static List<List<?>> of(
+            Timeline timeline, long startNanos, NodeNumbers nodes, ScenarioClock clock) {
         List<List<?>> rows = new ArrayList<>();
         for (Span<?> span : timeline.spans())
             if (DRAWN.contains(span.kind()) && span.untilNanos() > startNanos)
-                rows.add(Arrays.asList(time(clock, span.fromNanos()), span.untilNanos() == Span.OPEN ? null : time(clock, span.untilNanos()),
-                        nodes.lookup(span.subject()), span.kind().keyword(), nodes.pods().replacePorts(StateText.of(span.state()))));
+                rows.add(
+                        Arrays.asList(
+                                time(clock, span.fromNanos()),
+                                span.untilNanos() == Span.OPEN
+                                        ? null
+                                        : time(clock, span.untilNanos()),
+                                nodes.lookup(span.subject()),
+                                span.kind().keyword(),
+                                nodes.pods().replacePorts(StateText.of(span.state()))));
         return rows;
     }
 }

@@ -20,7 +20,6 @@ import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.eventlog.NodeNames;
 import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.timeline.Timeline;
 import hearsay.simulations.traffic.Traffic;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,8 +77,6 @@ public final class RunData implements PageData {
     public void setAdditions(UnaryOperator<Answer> newAdditions) {
         additions = newAdditions;
     }
-
-    
 
     /// Returns the result of the run that the page shows.
     public RunResult result() {
@@ -155,10 +152,7 @@ public final class RunData implements PageData {
                         .put("recording", messages.describe(traffic, buckets))
                         .put(
                                 "periods",
-                                PeriodRows.of(
-                                        result.service().whole(), startNanos,
-                                        nodes,
-                                        clock))
+                                PeriodRows.of(result.service().whole(), startNanos, nodes, clock))
                         .put("nodes", nodes.takeNewNodes())
                         .put("clients", new ClientRows(buckets, result.history()).toJson(clock));
         if (!result.scenario().workloads().isEmpty() || result.scenario().programs().isEmpty())

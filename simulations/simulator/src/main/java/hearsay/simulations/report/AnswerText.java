@@ -1,9 +1,9 @@
 package hearsay.simulations.report;
-import hearsay.simulations.answer.TimelineText;
 
 import hearsay.simulations.answer.Answer;
 import hearsay.simulations.answer.Course;
 import hearsay.simulations.answer.Headline;
+import hearsay.simulations.answer.TimelineText;
 import hearsay.simulations.console.Table;
 import hearsay.simulations.console.Terminal;
 import hearsay.simulations.console.TerminalWriter;
@@ -34,7 +34,6 @@ public final class AnswerText {
     private int screenLines = SCREEN_LINES;
     private boolean countsInvariants;
     private String evidence = "";
-    
 
     public AnswerText(Answer answer, boolean showsAll) {
         this.answer = answer;
@@ -69,8 +68,6 @@ public final class AnswerText {
         evidence += lines;
         return this;
     }
-
-    
 
     public AnswerText secondRuns(SecondRuns runs) {
         answer = runs.addTo(answer);
@@ -140,7 +137,7 @@ public final class AnswerText {
     }
 
     private List<String> blocks(Terminal terminal, TimelineText timeline) {
-        
+
         List<String> blocks = new ArrayList<>();
 
         blocks.add(formatTable(terminal));

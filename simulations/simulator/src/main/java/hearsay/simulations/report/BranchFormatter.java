@@ -14,21 +14,22 @@ public final class BranchFormatter {
     public static AnswerText of(Branch branch, List<String> faults, boolean showAll) {
         String at = Durations.formatExactSeconds(branch.at());
         Answer original = Answer.of(branch.original());
-        var text = new AnswerText(Answer.of(branch.changed()), showAll);
+        List<String> comparison =
+                List.of(
+                        "Original run, without %s at %s:"
+                                .formatted(String.join(" and ", faults), at),
+                        (showAll
+                                        ? String.join("\n", original.sentences())
+                                        : original.headline().text())
+                                .indent(2));
+        var text =
+                new AnswerText(
+                        Answer.of(branch.changed()).withAdvice(comparison, List.of()), showAll);
         if (showAll)
             text.table(
                     RunMetricTable.compare(
                             "original", branch.original(), "what if", branch.changed(), showAll));
-        return text.remedy(
-                        List.of(
-                                "Original run, without %s at %s:"
-                                        .formatted(String.join(" and ", faults), at),
-                                (showAll
-                                                ? String.join("\n", original.sentences())
-                                                : original.headline().text())
-                                        .indent(2)))
-                .footer(
-                        "Both runs are identical until %s: hash %s"
-                                .formatted(at, branch.hashBeforeText()));
+        return text.footer(
+                "Both runs are identical until %s: hash %s".formatted(at, branch.hashBeforeText()));
     }
 }

@@ -1,8 +1,6 @@
 package hearsay.simulations.report;
-import hearsay.simulations.answer.StateText;
-import hearsay.simulations.timeline.Span;
-import hearsay.simulations.shard.ServiceHistory;
 
+import hearsay.simulations.answer.StateText;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
@@ -18,7 +16,8 @@ import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.MemoryResults;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.timeline.Timeline;
+import hearsay.simulations.shard.ServiceHistory;
+import hearsay.simulations.timeline.Span;
 import java.util.List;
 import java.util.Map;
 
@@ -79,19 +78,27 @@ public final class ResultJson {
     }
 
     private static JsonObject timelineOf(ServiceHistory service, ScenarioClock clock) {
-    long start = service.shards().startNanos();
-    var initial = service.timeline().listedSince(Long.MIN_VALUE).stream().filter(span -> span.fromNanos() < start && span.isActiveAt(start));
-    return new JsonObject().put("initial", initial.map(span -> of(span, clock)).toList())
-            .put("changes", service.changes().stream().map(span -> of(span, clock)).toList());
-}
+        long start = service.shards().startNanos();
+        var initial =
+                service.timeline().listedSince(Long.MIN_VALUE).stream()
+                        .filter(span -> span.fromNanos() < start && span.isActiveAt(start));
+        return new JsonObject()
+                .put("initial", initial.map(span -> of(span, clock)).toList())
+                .put("changes", service.changes().stream().map(span -> of(span, clock)).toList());
+    }
 
-private static JsonObject of(Span<?> span, ScenarioClock clock) {
-    return new JsonObject().put("fromNanos", clock.nanos(span.fromNanos()))
-            .put("untilNanos", span.untilNanos() == Span.OPEN ? null : clock.nanos(span.untilNanos()))
-            .put("subject", StateText.subjectOf(span.subject(), span.state()))
-            .put("state", span.kind().keyword()).put("peer", span.state().peer())
-            .put("text", StateText.of(span.state())).put("reply", StateText.replyOf(span.state()));
-}
+    private static JsonObject of(Span<?> span, ScenarioClock clock) {
+        return new JsonObject()
+                .put("fromNanos", clock.nanos(span.fromNanos()))
+                .put(
+                        "untilNanos",
+                        span.untilNanos() == Span.OPEN ? null : clock.nanos(span.untilNanos()))
+                .put("subject", StateText.subjectOf(span.subject(), span.state()))
+                .put("state", span.kind().keyword())
+                .put("peer", span.state().peer())
+                .put("text", StateText.of(span.state()))
+                .put("reply", StateText.replyOf(span.state()));
+    }
 
     private static JsonObject describe(Scenario scenario) {
         var json = new JsonObject().put("scenario", scenario.name());

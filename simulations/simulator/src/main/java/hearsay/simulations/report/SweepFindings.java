@@ -1,12 +1,12 @@
 package hearsay.simulations.report;
-import hearsay.simulations.answer.RunSummary;
-import hearsay.simulations.answer.AlarmText;
 
 import hearsay.node.config.Directive;
 import hearsay.node.config.Directives;
+import hearsay.simulations.answer.AlarmText;
 import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.RecoveryFindings;
+import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
@@ -193,17 +193,27 @@ public record SweepFindings(Results results) {
         return point.runs().stream()
                 .filter(run -> MetricId.OOM_KILLS.find(run.metrics()).orElse(0) > 0)
                 .flatMap(run -> run.runSummary().stream())
-                .flatMap(summary -> summary.alarms().stream()).findFirst().map(alarm -> AlarmText.of(alarm, point.scenario().world()).sentence());
+                .flatMap(summary -> summary.alarms().stream())
+                .findFirst()
+                .map(alarm -> AlarmText.of(alarm, point.scenario().world()).sentence());
     }
 
     private static Optional<String> findCause(VariantResults point) {
         return point.runs().stream()
                 .flatMap(run -> run.runSummary().stream())
-                .flatMap(summary -> causeOf(summary, point.scenario().world()).stream()).findFirst(); }
+                .flatMap(summary -> causeOf(summary, point.scenario().world()).stream())
+                .findFirst();
+    }
 
-private static Optional<String> causeOf(RunSummary run, WorldPlan world) {
-return run.missedFailover().filter(_ -> run.lacksFailover()).map(missed -> missed.describe(world)).or(() -> run.alarms().stream().findFirst().map(alarm -> AlarmText.of(alarm, world).sentence()));
-}
+    private static Optional<String> causeOf(RunSummary run, WorldPlan world) {
+        return run.missedFailover()
+                .filter(_ -> run.lacksFailover())
+                .map(missed -> missed.describe(world))
+                .or(() ->
+                        run.alarms().stream()
+                                .findFirst()
+                                .map(alarm -> AlarmText.of(alarm, world).sentence()));
+    }
 
     private static List<String> problemsOf(Verdict run) {
         List<String> problems = new ArrayList<>();

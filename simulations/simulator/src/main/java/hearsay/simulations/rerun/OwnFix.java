@@ -1,16 +1,17 @@
 package hearsay.simulations.rerun;
-import hearsay.simulations.runner.VariantResults;
-import hearsay.simulations.runner.Variant;
-import java.util.StringJoiner;
-import hearsay.simulations.runner.SeedResult;
-import hearsay.simulations.runner.SeedRange;
-import hearsay.simulations.answer.Outcome;
-import java.util.Optional;
-import java.util.List;
-import hearsay.simulations.answer.Headline;
+
 import hearsay.simulations.answer.Harms;
-import hearsay.simulations.scenario.Fix;
+import hearsay.simulations.answer.Headline;
+import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.doubt.Doubt;
+import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.Variant;
+import hearsay.simulations.runner.VariantResults;
+import hearsay.simulations.scenario.Fix;
+import java.util.List;
+import java.util.Optional;
+import java.util.StringJoiner;
 
 /// Plans the trial of the [Fix] that a scenario proposes.
 final class OwnFix {
@@ -20,7 +21,16 @@ final class OwnFix {
 
     static Optional<Trial> plan(VariantResults first) {
         List<SeedResult> seeds = first.runs().stream().limit(MAX_SEEDS).toList();
-        return first.scenario().fix().map(fix -> new Trial(Trial.Purpose.FIX, fix.settings(), seeds, 1, 1, runs -> judge(fix, runs)));
+        return first.scenario()
+                .fix()
+                .map(fix ->
+                        new Trial(
+                                Trial.Purpose.FIX,
+                                fix.settings(),
+                                seeds,
+                                1,
+                                1,
+                                runs -> judge(fix, runs)));
     }
 
     private static Trial.Finding judge(Fix fix, Comparison runs) {
@@ -32,15 +42,24 @@ final class OwnFix {
         if (fails(fixed)) effect = fails(runs.first()) ? "still fails" : "fails, unlike the first";
         else if (!hasPassed) effect = "cannot be judged";
         else effect = fails(runs.first()) ? "avoids this failure" : "was made for comparison";
-        var sentence = new StringJoiner(" ").add("A second run with %s (%s) %s.".formatted(fix.description(), Trial.describe(fix.settings()), effect))
-                .add("Its result: " + (hasPassed ? headline.reason() : headline.text()));
+        var sentence =
+                new StringJoiner(" ")
+                        .add(
+                                "A second run with %s (%s) %s."
+                                        .formatted(
+                                                fix.description(),
+                                                Trial.describe(fix.settings()),
+                                                effect))
+                        .add("Its result: " + (hasPassed ? headline.reason() : headline.text()));
         for (Doubt warning : fixed.verdict().doubts(Doubt.Level.WARNING))
             if (!runs.first().verdict().has(warning.kind())) sentence.add(warning.describe());
         return new Trial.Finding(true, sentence.toString());
     }
 
     private static boolean fails(VariantResults results) {
-        return results.verdict().outcome() == Outcome.VIOLATED || results.verdict().hasAllowedFailure()
-                || Harms.worstIn(results.summaries()).stream().anyMatch(harm -> harm.kind().isSerious() && !harm.isSlight());
+        return results.verdict().outcome() == Outcome.VIOLATED
+                || results.verdict().hasAllowedFailure()
+                || Harms.worstIn(results.summaries()).stream()
+                        .anyMatch(harm -> harm.kind().isSerious() && !harm.isSlight());
     }
 }

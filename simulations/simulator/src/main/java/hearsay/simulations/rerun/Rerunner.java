@@ -35,8 +35,8 @@ public record Rerunner(
     }
 
     /// Makes all second runs.
-public SecondRuns run(VariantResults first) throws IOException, InterruptedException {
-return advise(first, settle(first));
+    public SecondRuns run(VariantResults first) throws IOException, InterruptedException {
+        return advise(first, settle(first));
     }
 
     /// Makes only the runs that can change the verdict.
@@ -45,16 +45,27 @@ return advise(first, settle(first));
     }
 
     /// Adds the runs that only give advice.
-    public SecondRuns advise(VariantResults first, SecondRuns settled) throws IOException, InterruptedException {
-List<Trial> fix = first.summaries().size() < first.runs().size() || budget.equals(OptionalInt.of(0)) ? List.of() : OwnFix.plan(first).stream().toList();
-SecondRuns made = settled.plus(runTrials(first, Map.of(), fix, budget.orElse(Integer.MAX_VALUE) - settled.cost()));
+    public SecondRuns advise(VariantResults first, SecondRuns settled)
+            throws IOException, InterruptedException {
+        List<Trial> fix =
+                first.summaries().size() < first.runs().size() || budget.equals(OptionalInt.of(0))
+                        ? List.of()
+                        : OwnFix.plan(first).stream().toList();
+        SecondRuns made =
+                settled.plus(
+                        runTrials(
+                                first,
+                                Map.of(),
+                                fix,
+                                budget.orElse(Integer.MAX_VALUE) - settled.cost()));
         // Real servers are too slow for guesses.
-        if (!canBeRepeated(first) || first.scenario().world().servers().hasRealServers()) return made;
+        if (!canBeRepeated(first) || first.scenario().world().servers().hasRealServers())
+            return made;
         List<Trial> trials = new ArrayList<>(Assumptions.of(first));
         LongerRun.plan(first).ifPresent(trials::addFirst);
         if (fix.isEmpty() || first.runs().size() > 1) trials.addAll(new Remedies(first).trials());
-        int left =
-                budget.isPresent() ? budget.getAsInt() - made.cost() : Budget.defaultFor(first); return made.plus(runTrials(first, Map.of(), trials, left));
+        int left = budget.isPresent() ? budget.getAsInt() - made.cost() : Budget.defaultFor(first);
+        return made.plus(runTrials(first, Map.of(), trials, left));
     }
 
     /// Settles the doubts at each point of a sweep that passes.
@@ -114,7 +125,10 @@ SecondRuns made = settled.plus(runTrials(first, Map.of(), fix, budget.orElse(Int
         List<SecondRuns.Result> results = new ArrayList<>();
         for (Trial trial : wanted) {
             try {
-                scenarios.add(trial.purpose() == Trial.Purpose.FIX ? first.scenario().fix().orElseThrow().scenario() : load(settings, trial));
+                scenarios.add(
+                        trial.purpose() == Trial.Purpose.FIX
+                                ? first.scenario().fix().orElseThrow().scenario()
+                                : load(settings, trial));
                 trials.add(trial);
             } catch (InvalidScenarioException refusal) {
                 // A remedy or a library need not fit this scenario, but a plausible number should.

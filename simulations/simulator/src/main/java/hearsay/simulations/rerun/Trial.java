@@ -24,7 +24,9 @@ record Trial(
     enum Purpose {
         LIBRARY,
         ASSUMPTION,
-        DURATION, FIX, REMEDY;
+        DURATION,
+        FIX,
+        REMEDY;
 
         boolean settles() {
             return this == LIBRARY;

@@ -1,12 +1,11 @@
 package hearsay.simulations.runner;
-import hearsay.simulations.scenario.RunPlan;
 
 import hearsay.simulations.scenario.HeapExhaustedError;
 import hearsay.simulations.scenario.MemoryEstimate;
+import hearsay.simulations.scenario.RunPlan;
 import hearsay.simulations.scenario.RunProgress;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -83,7 +82,8 @@ public final class Experiment {
             variants.add(
                     Variant.of(scenario, SeedRange.of(seed, 1))
                             .simulatedBy(_ -> {
-                                RunResult run = SeedRuns.of(RunPlan.of(scenario, seed).recorded(own));
+                                RunResult run =
+                                        SeedRuns.of(RunPlan.of(scenario, seed).recorded(own));
                                 recorded.put(index, run);
                                 return SeedResult.of(run);
                             }));

@@ -4,7 +4,6 @@ import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.io.PrintWriter;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -106,7 +106,8 @@ public final class RunJournal {
             List<Boolean> areReal = servers.initial().stream().map(Optional::isPresent).toList();
             String scenario =
                     ScenarioFormatter.contentOf(variant.scenario().withoutCriteria())
-                            + variant.runtime() + areReal;
+                            + variant.runtime()
+                            + areReal;
             keys.add(
                     new Key(
                             Fingerprint.ofText(scenario),
@@ -133,7 +134,7 @@ public final class RunJournal {
                 damagedCount++;
             }
         } else if (keys.stream().noneMatch(own -> own.programs.equals(key.programs))) {
-// Another build may write the same scenario in other words, so its key says nothing.
+            // Another build may write the same scenario in other words, so its key says nothing.
             otherBuildCount++;
         }
     }

@@ -1,25 +1,30 @@
 package hearsay.simulations.runner;
-import hearsay.simulations.scenario.ScenarioRun;
-import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScaledScenario;
-import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.RunProgress;
-import hearsay.simulations.scenario.RunPlan;
-import hearsay.simulations.scenario.RecoveryWatch;
-import hearsay.simulations.recovery.RecoverySummary;
-import java.util.Optional;
-import hearsay.simulations.recovery.Margin;
-import java.util.Map;
-import java.util.function.Function;
-import java.util.function.Consumer;
-import hearsay.simulations.world.CapacityPlan;
-import hearsay.simulations.scenario.ScenarioRun.LoadOutcome;
 
-/// The runs of one seed: that of the scenario and, in a world with a capacity, second runs at another scale and at other capacities. Limits read their results, so no budget leaves them out.
+import hearsay.simulations.recovery.Margin;
+import hearsay.simulations.recovery.RecoverySummary;
+import hearsay.simulations.scenario.RecoveryWatch;
+import hearsay.simulations.scenario.RunPlan;
+import hearsay.simulations.scenario.RunProgress;
+import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.ScaledScenario;
+import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.simulations.scenario.ScenarioRun.LoadOutcome;
+import hearsay.simulations.world.CapacityPlan;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/// The runs of one seed: that of the scenario and, in a world with a capacity, second runs at
+/// another scale and at other capacities. Limits read their results, so no budget leaves them out.
 ///
 /// @param first the outcome of the scenario's own run
 /// @param secondRun runs another load or capacity with the same seed
-public record SeedRuns(ScaledScenario scenario, LoadOutcome first, Function<ScaledScenario, LoadOutcome> secondRun) {
+public record SeedRuns(
+        ScaledScenario scenario,
+        LoadOutcome first,
+        Function<ScaledScenario, LoadOutcome> secondRun) {
 
     /// A lower capacity may be one that its author has scaled down together with the rates.
     private static final double MIN_USUAL_CAPACITY = 5_000;
@@ -43,12 +48,21 @@ public record SeedRuns(ScaledScenario scenario, LoadOutcome first, Function<Scal
     /// @param setUp gets the scenario's own run at time 0
     public static RunResult of(RunPlan plan, Consumer<ScenarioRun> setUp) {
         // Its world is released first, so that a second run has the memory.
-        var own = ScenarioRun.start(plan, run -> {
-            setUp.accept(run);
-            return Map.entry(run.complete(), run.loadOutcome());
-        });
+        var own =
+                ScenarioRun.start(
+                        plan,
+                        run -> {
+                            setUp.accept(run);
+                            return Map.entry(run.complete(), run.loadOutcome());
+                        });
         if (!RecoveryWatch.needsReruns(plan.scenario().written())) return own.getKey();
-        var runs = new SeedRuns(plan.scenario(), own.getValue().orElseThrow(), other -> ScenarioRun.start(plan.withLoadOf(other), ScenarioRun::completeLoad));
+        var runs =
+                new SeedRuns(
+                        plan.scenario(),
+                        own.getValue().orElseThrow(),
+                        other ->
+                                ScenarioRun.start(
+                                        plan.withLoadOf(other), ScenarioRun::completeLoad));
         return own.getKey().withRecovery(found -> runs.addOtherCapacities(runs.checkScale(found)));
     }
 
@@ -56,16 +70,27 @@ public record SeedRuns(ScaledScenario scenario, LoadOutcome first, Function<Scal
     public RecoverySummary checkScale(RecoverySummary found) {
         int factor = scenario.scale().factor();
         if (factor > 1 && isContradictedBy(ScaledScenario.of(scenario.written(), 2 * factor)))
-            return found.undecided("the result depends on the scale, because it differs between simulating 1 in %s requests and 1 in %s. Lower world.capacity.scale".formatted(factor, 2 * factor));
-        if (factor == 1 && mayOweRecoveryToSmallScale() && isContradictedBy(scenario.enlarged(ENLARGEMENT)))
-            return found.undecided("a failover ends the overload, but not with %s times the capacity and rate. Write your real figures, or confirm these with world.capacity.scale = 1".formatted(ENLARGEMENT));
+            return found.undecided(
+                    "the result depends on the scale, because it differs between simulating 1 in %s requests and 1 in %s. Lower world.capacity.scale"
+                            .formatted(factor, 2 * factor));
+        if (factor == 1
+                && mayOweRecoveryToSmallScale()
+                && isContradictedBy(scenario.enlarged(ENLARGEMENT)))
+            return found.undecided(
+                    "a failover ends the overload, but not with %s times the capacity and rate. Write your real figures, or confirm these with world.capacity.scale = 1"
+                            .formatted(ENLARGEMENT));
         return found;
     }
 
-    /// A read holds as many requests at any capacity. At a low one it takes so long that the master is replaced, which discards its backlog.
+    /// A read holds as many requests at any capacity. At a low one it takes so long that the master
+    /// is replaced, which discards its backlog.
     private boolean mayOweRecoveryToSmallScale() {
         CapacityPlan capacity = scenario.written().world().platform().capacity();
-        return first.worst().serves() && first.failovers() > 0 && first.hadLongRound() && capacity.scale().isEmpty() && capacity.commands().orElse(MIN_USUAL_CAPACITY) < MIN_USUAL_CAPACITY;
+        return first.worst().serves()
+                && first.failovers() > 0
+                && first.hadLongRound()
+                && capacity.scale().isEmpty()
+                && capacity.commands().orElse(MIN_USUAL_CAPACITY) < MIN_USUAL_CAPACITY;
     }
 
     private boolean isContradictedBy(ScaledScenario other) {
@@ -75,9 +100,12 @@ public record SeedRuns(ScaledScenario scenario, LoadOutcome first, Function<Scal
 
     public RecoverySummary addOtherCapacities(RecoverySummary found) {
         LoadOutcome half = withLoss(50);
-        var reruns = new RecoverySummary.Reruns(half.worst(), secondRun.apply(scenario.withCapacityTimes(2)).worst());
+        var reruns =
+                new RecoverySummary.Reruns(
+                        half.worst(), secondRun.apply(scenario.withCapacityTimes(2)).worst());
         if (found.worst().serves()) return found.withReruns(reruns, Optional.of(findMargin(half)));
-        return found.withReruns(reruns, found.worst().staysDown() ? Optional.of(Margin.NONE) : Optional.empty());
+        return found.withReruns(
+                reruns, found.worst().staysDown() ? Optional.of(Margin.NONE) : Optional.empty());
     }
 
     /// Bisects the losses of 10, 25, 40 and 50 %.

@@ -2,7 +2,6 @@ package hearsay.simulations.runner;
 
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.scenario.Schedule;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,11 +1,9 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.timeline.Timeline;
 
 import hearsay.node.fault.ClientFaultRule;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.RequestLog;
-import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.limit.Judgement;
 import hearsay.simulations.limit.Limit;
@@ -17,6 +15,7 @@ import hearsay.simulations.shard.OpenOutages;
 import hearsay.simulations.shard.ServiceHistory;
 import hearsay.simulations.shard.ShardHistory;
 import hearsay.simulations.shard.ShardHistory.Vacancy;
+import hearsay.simulations.timeline.Timeline;
 import hearsay.simulations.workload.WorkloadRunner;
 import hearsay.simulations.world.Host;
 import java.time.Duration;
@@ -141,7 +140,8 @@ public final class Overtime {
         nextLookNanos = nowNanos + Math.max(MIN_LOOK_NANOS, (nowNanos - endNanos) / 8);
         Timeline history = timeline.get();
         vacancies =
-                outages.vacanciesIn(ServiceHistory.shardsOf(history, scenario.world(), faults, hosts));
+                outages.vacanciesIn(
+                        ServiceHistory.shardsOf(history, scenario.world(), faults, hosts));
         long hits = countLimitedHits();
         if (faults.hasExpiringFault() || hits > countedHits) changeNanos = nowNanos;
         countedHits = hits;

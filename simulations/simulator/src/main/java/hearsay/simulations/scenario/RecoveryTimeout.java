@@ -1,17 +1,12 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.timeline.Timeline;
-import java.util.stream.Stream;
-import hearsay.simulations.timeline.State;
 
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.EventNames;
-import hearsay.simulations.eventlog.PlatformEvents;
-import hearsay.simulations.eventlog.SentinelMilestoneEvent;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.kubernetes.KubernetesPlan;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.shard.ShardHistory;
 import hearsay.simulations.shard.ShardHistory.Vacancy;
+import hearsay.simulations.timeline.State;
+import hearsay.simulations.timeline.Timeline;
 import hearsay.simulations.workload.ConnectionOptions;
 import hearsay.simulations.workload.LibraryOptions;
 import hearsay.simulations.workload.Workload;
@@ -21,6 +16,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The time after the last change within which some timer can still end an outage, or let an
 /// operation go on. Whatever outlasts it cannot end by itself.
@@ -119,7 +115,9 @@ record RecoveryTimeout(Scenario scenario, FaultScheduler faults) {
     }
 
     private boolean hasTriedFailover(Timeline timeline) {
-        return Stream.of(State.Candidate.class, State.TriesFailover.class, State.Leads.class).flatMap(type -> timeline.all(type).stream()).anyMatch(span -> span.fromNanos() >= faults.startNanos());
+        return Stream.of(State.Candidate.class, State.TriesFailover.class, State.Leads.class)
+                .flatMap(type -> timeline.all(type).stream())
+                .anyMatch(span -> span.fromNanos() >= faults.startNanos());
     }
 
     private boolean mayBeInTilt() {

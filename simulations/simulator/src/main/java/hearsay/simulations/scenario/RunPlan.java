@@ -1,13 +1,26 @@
 package hearsay.simulations.scenario;
+
+import hearsay.simulations.check.InvariantMonitor;
 import hearsay.simulations.check.RunMonitor;
 import hearsay.simulations.world.ProcessBehavior;
-import hearsay.simulations.check.InvariantMonitor;
 
 /// Says how a [ScenarioRun] is made.
-public record RunPlan(ScaledScenario scenario, long seed, ProcessBehavior behavior, RunMonitor.Factory monitors, RunProgress progress, boolean isRecorded) {
+public record RunPlan(
+        ScaledScenario scenario,
+        long seed,
+        ProcessBehavior behavior,
+        RunMonitor.Factory monitors,
+        RunProgress progress,
+        boolean isRecorded) {
 
     public static RunPlan of(Scenario scenario, long seed) {
-        return new RunPlan(ScaledScenario.of(scenario), seed, ProcessBehavior.DEFAULT, InvariantMonitor::new, new RunProgress(), false);
+        return new RunPlan(
+                ScaledScenario.of(scenario),
+                seed,
+                ProcessBehavior.DEFAULT,
+                InvariantMonitor::new,
+                new RunProgress(),
+                false);
     }
 
     /// Lets the processes deviate from Redis' rules, to test whether the invariants detect it.
@@ -19,13 +32,15 @@ public record RunPlan(ScaledScenario scenario, long seed, ProcessBehavior behavi
         return new RunPlan(scenario, seed, behavior, other, progress, isRecorded);
     }
 
-    /// Records each node's view and, for diagrams, the messages through which nodes reach decisions. That does not affect the run.
+    /// Records each node's view and, for diagrams, the messages through which nodes reach
+    /// decisions. That does not affect the run.
     public RunPlan recorded(RunProgress reported) {
         return new RunPlan(scenario, seed, behavior, monitors, reported, true);
     }
 
     /// Returns the plan of a run that only shows how another load or capacity ends.
     public RunPlan withLoadOf(ScaledScenario other) {
-        return new RunPlan(other.withoutInvariants(), seed, behavior, InvariantMonitor::new, progress, false);
+        return new RunPlan(
+                other.withoutInvariants(), seed, behavior, InvariantMonitor::new, progress, false);
     }
 }

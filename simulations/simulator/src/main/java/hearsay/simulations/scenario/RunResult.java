@@ -102,13 +102,19 @@ public record RunResult(
             StepReport steps,
             Optional<LoadReport> load,
             long stuckNanos) {
-        var service = ServiceHistory.of(Timeline.of(world.eventLog()), history, scenario.world(), nemesis, world.hosts(), stuckNanos);
+        var service =
+                ServiceHistory.of(
+                        Timeline.of(world.eventLog()),
+                        history,
+                        scenario.world(),
+                        nemesis,
+                        world.hosts(),
+                        stuckNanos);
         List<Metric> metrics = new ArrayList<>(FailoverMetrics.of(service, history));
         metrics.addAll(ClientMetrics.of(service, history, scenario.world()));
         metrics.addAll(PlatformMetrics.of(world, service));
-        
-        metrics.addAll(
-                TimelineMetrics.of(service, scenario.world().isCluster(), metrics));
+
+        metrics.addAll(TimelineMetrics.of(service, scenario.world().isCluster(), metrics));
         metrics.addAll(MissedMessages.of(history, service.timeline()));
         MemoryReport memory = world.memoryReport();
         metrics.addAll(MemoryMetrics.of(memory, metrics, FullCache.remainingGrowth(scenario)));
@@ -277,6 +283,4 @@ public record RunResult(
     public ShardHistory shards() {
         return service.shards();
     }
-
-    
 }

@@ -1,7 +1,4 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.recovery.Recovery;
-import java.util.function.LongConsumer;
-import hearsay.simulations.timeline.Timeline;
 
 import hearsay.client.demonstration.OneAtATime;
 import hearsay.client.demonstration.Promise;
@@ -14,7 +11,6 @@ import hearsay.simulations.check.CheckResults;
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantContext;
-import hearsay.simulations.check.InvariantMonitor;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.RecordedCommands;
@@ -26,6 +22,7 @@ import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.fault.ScheduledFault;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.recovery.LoadReport;
+import hearsay.simulations.recovery.Recovery;
 import hearsay.simulations.shard.ServiceHistory;
 import hearsay.simulations.shard.ShardHistory;
 import hearsay.simulations.simulated.SimulatedTestbed;
@@ -33,6 +30,7 @@ import hearsay.simulations.step.Step;
 import hearsay.simulations.step.StepReport;
 import hearsay.simulations.step.StepRunner;
 import hearsay.simulations.text.Durations;
+import hearsay.simulations.timeline.Timeline;
 import hearsay.simulations.trace.TrafficRecorder;
 import hearsay.simulations.traffic.Traffic;
 import hearsay.simulations.workload.Sandbox;
@@ -50,8 +48,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -125,10 +123,10 @@ public final class ScenarioRun {
 
     /// Runs the world until all nodes are serving, then sets up clients, faults and checks.
     private ScenarioRun(RunPlan plan, World world) {
-seed = plan.seed();
-progress = plan.progress();
-written = plan.scenario().written();
-scenario = plan.scenario().simulated();
+        seed = plan.seed();
+        progress = plan.progress();
+        written = plan.scenario().written();
+        scenario = plan.scenario().simulated();
         this.world = world;
         runUntil(world, () -> WorldHealth.isReady(world));
         world.runToRandomPhase();
@@ -162,8 +160,11 @@ scenario = plan.scenario().simulated();
                         scenario.settleTime().toNanos(),
                         scenario.allFaults().map(ScheduledFault::fault).toList());
         monitor =
-                plan.monitors().create(
-                        context, scenario.monitoredInvariants(), world.plan().observations());
+                plan.monitors()
+                        .create(
+                                context,
+                                scenario.monitoredInvariants(),
+                                world.plan().observations());
         monitor.attach(world);
         world.network().setTap(monitor.tap());
         writeRecorder = new WriteRecorder(world, history);
@@ -179,17 +180,19 @@ scenario = plan.scenario().simulated();
                 world.plan().hasCapacity()
                         ? Optional.of(new RecoveryWatch(scenario, world, nemesis))
                         : Optional.empty();
-if (plan.isRecorded()) startRecording();
-}
+        if (plan.isRecorded()) startRecording();
+    }
 
-/// Boots a world on the calling thread, hands the run to an action at time 0, and releases the world.
-///
-/// @throws InvalidScenarioException if there is not enough memory for the world
-public static <T> T start(RunPlan plan, Function<ScenarioRun, T> action) {
-var heap = new HeapWatch(plan.scenario());
+    /// Boots a world on the calling thread, hands the run to an action at time 0, and releases the
+    /// world.
+    ///
+    /// @throws InvalidScenarioException if there is not enough memory for the world
+    public static <T> T start(RunPlan plan, Function<ScenarioRun, T> action) {
+        var heap = new HeapWatch(plan.scenario());
         Supplier<T> simulation =
                 () -> {
-                    try (var world = createWorld(plan.scenario(), plan.seed(), plan.behavior())) { var run = new ScenarioRun(plan, world);
+                    try (var world = createWorld(plan.scenario(), plan.seed(), plan.behavior())) {
+                        var run = new ScenarioRun(plan, world);
                         try {
                             T result = action.apply(run);
                             if (run.sandbox != null) run.sandbox.requireNoLostAssertion();
@@ -204,85 +207,105 @@ var heap = new HeapWatch(plan.scenario());
                     }
                 };
         var sandboxes = plan.scenario().written().sandboxes();
-return heap.run(() -> sandboxes.isPresent() ? sandboxes.get().supervise(simulation) : simulation.get());
-}
-
-/// Runs all phases.
-public RunResult complete() {
-    execute();
-    return result();
-}
-
-/// Runs all phases. If a real server computes without end, the run stops there, and its only verdict is a violation of `responsiveness`.
-public RunResult completeOrViolate(Invariant responsiveness) {
-    try {
-        return complete();
-    } catch (ServerException e) {
-        if (!e.isEndlessTurn()) throw e;
-        var violation = new InvariantResult.Violated(responsiveness, String.valueOf(e.getMessage()), clock.nanos(world.nanos()), "a real server");
-        return result(new CheckResults(List.of(violation), List.of()));
+        return heap.run(() ->
+                sandboxes.isPresent() ? sandboxes.get().supervise(simulation) : simulation.get());
     }
-}
 
-/// Runs only until the load ends, in a world with a capacity.
-public LoadOutcome completeLoad() {
-    progress.onRerun();
-    endsWithLoad = true;
-    execute();
-    workloadRunner.stop();
-    return loadOutcome().orElseThrow();
-}
-
-/// Starts the clients and the faults, for a caller that advances the time itself. The history is the same as in a full run.
-public World takeOver() {
-    begin();
-    return world;
-}
-
-/// Runs through all phases up to a moment.
-///
-/// @throws IllegalArgumentException if the run does not include that time
-public <T> T interrupt(Duration moment, BiFunction<World, SimulatedTestbed, T> action) {
-    long nanos = clock.toTimer(moment.toNanos());
-    try {
-        if (!moment.isNegative()) world.interruptAt(nanos);
+    /// Runs all phases.
+    public RunResult complete() {
         execute();
-    } catch (InterruptedRunException _) {
+        return result();
+    }
+
+    /// Runs all phases. If a real server computes without end, the run stops there, and its only
+    /// verdict is a violation of `responsiveness`.
+    public RunResult completeOrViolate(Invariant responsiveness) {
+        try {
+            return complete();
+        } catch (ServerException e) {
+            if (!e.isEndlessTurn()) throw e;
+            var violation =
+                    new InvariantResult.Violated(
+                            responsiveness,
+                            String.valueOf(e.getMessage()),
+                            clock.nanos(world.nanos()),
+                            "a real server");
+            return result(new CheckResults(List.of(violation), List.of()));
+        }
+    }
+
+    /// Runs only until the load ends, in a world with a capacity.
+    public LoadOutcome completeLoad() {
+        progress.onRerun();
+        endsWithLoad = true;
+        execute();
+        workloadRunner.stop();
+        return loadOutcome().orElseThrow();
+    }
+
+    /// Starts the clients and the faults, for a caller that advances the time itself. The history
+    /// is the same as in a full run.
+    public World takeOver() {
+        begin();
+        return world;
+    }
+
+    /// Runs through all phases up to a moment.
+    ///
+    /// @throws IllegalArgumentException if the run does not include that time
+    public <T> T interrupt(Duration moment, BiFunction<World, SimulatedTestbed, T> action) {
+        long nanos = clock.toTimer(moment.toNanos());
+        try {
+            if (!moment.isNegative()) world.interruptAt(nanos);
+            execute();
+        } catch (InterruptedRunException _) {
+            return action.apply(world, testbed);
+        }
+        if (moment.isNegative() || nanos > world.nanos())
+            throw new IllegalArgumentException(
+                    "%s is not within the run; with seed %s it lasts from 0 s to %s."
+                            .formatted(
+                                    Durations.formatExactSeconds(moment),
+                                    seed,
+                                    Durations.formatExactSeconds(
+                                            Duration.ofNanos(clock.nanos(world.nanos())))));
+        world.interruptAt(Long.MAX_VALUE);
         return action.apply(world, testbed);
     }
-    if (moment.isNegative() || nanos > world.nanos())
-        throw new IllegalArgumentException("%s is not within the run; with seed %s it lasts from 0 s to %s.".formatted(Durations.formatExactSeconds(moment), seed, Durations.formatExactSeconds(Duration.ofNanos(clock.nanos(world.nanos())))));
-    world.interruptAt(Long.MAX_VALUE);
-    return action.apply(world, testbed);
-}
 
-/// Runs up to a moment of the window, and returns the hash of everything before it.
-public long hashBefore(Duration moment) {
-    begin();
-    return hashBefore(clock.toTimer(moment.toNanos()));
-}
+    /// Runs up to a moment of the window, and returns the hash of everything before it.
+    public long hashBefore(Duration moment) {
+        begin();
+        return hashBefore(clock.toTimer(moment.toNanos()));
+    }
 
-/// Passes on the [#hashBefore] a moment when the run reaches it. One that ends early does not.
-public void setCheckpoint(Duration moment, LongConsumer listener) {
-    checkpointNanos = clock.toTimer(moment.toNanos());
-    onCheckpoint = listener;
-}
+    /// Passes on the [#hashBefore] a moment when the run reaches it. One that ends early does not.
+    public void setCheckpoint(Duration moment, LongConsumer listener) {
+        checkpointNanos = clock.toTimer(moment.toNanos());
+        onCheckpoint = listener;
+    }
 
-/// The end of a run's load.
-///
-/// @param hadLongRound whether a round of an event loop was long enough to cause a failover
-public record LoadOutcome(Recovery worst, int failovers, boolean hadLongRound) {}
+    /// The end of a run's load.
+    ///
+    /// @param hadLongRound whether a round of an event loop was long enough to cause a failover
+    public record LoadOutcome(Recovery worst, int failovers, boolean hadLongRound) {}
 
-/// Returns empty in a world without a capacity.
-public Optional<LoadOutcome> loadOutcome() {
-    return loadReport().map(load -> new LoadOutcome(load.summary().worst(), ServiceHistory.shardsOf(world, nemesis).failovers().size(),
-            world.cameCloseToFailover() || world.longestRoundNanos() > world.plan().detectionTimeout().toNanos()));
-}
+    /// Returns empty in a world without a capacity.
+    public Optional<LoadOutcome> loadOutcome() {
+        return loadReport()
+                .map(load ->
+                        new LoadOutcome(
+                                load.summary().worst(),
+                                ServiceHistory.shardsOf(world, nemesis).failovers().size(),
+                                world.cameCloseToFailover()
+                                        || world.longestRoundNanos()
+                                                > world.plan().detectionTimeout().toNanos()));
+    }
 
-private Optional<LoadReport> loadReport() {
-    if (loadReport.isEmpty()) loadReport = recoveryWatch.map(watch -> watch.finish(history));
-    return loadReport;
-}
+    private Optional<LoadReport> loadReport() {
+        if (loadReport.isEmpty()) loadReport = recoveryWatch.map(watch -> watch.finish(history));
+        return loadReport;
+    }
 
     /// A question about overload is one about a running service, and not about all of its clients
     /// connecting at once.

@@ -1,21 +1,17 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.timeline.Timeline;
-import java.util.stream.Stream;
-import hearsay.simulations.timeline.State;
-import hearsay.simulations.timeline.Span;
 
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.PlatformEvents;
 import hearsay.simulations.fault.Fault;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.nemesis.FaultScheduler.Attempt;
 import hearsay.simulations.testbed.OperationState;
+import hearsay.simulations.timeline.Span;
+import hearsay.simulations.timeline.State;
+import hearsay.simulations.timeline.Timeline;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Decides for how long the window goes on after `lasts`, in any runtime: until every operation has
 /// ended, or has stopped making progress. The clients keep their rate, and their requests count.
@@ -43,8 +39,7 @@ public final class WindowExtension {
     private long minEndNanos;
 
     /// @param entries returns the history so far
-    public WindowExtension(
-            Scenario scenario, FaultScheduler faults, Supplier<Timeline> timeline) {
+    public WindowExtension(Scenario scenario, FaultScheduler faults, Supplier<Timeline> timeline) {
         this.scenario = scenario;
         this.faults = faults;
         this.timeline = timeline;
@@ -80,12 +75,15 @@ public final class WindowExtension {
 
     private Duration longestStepOf(Fault operation, Timeline history) {
         // While all pods are ready, an operation on them waits for no node.
-        if (operation instanceof Fault.OnPods && areAllPodsReady(history)) return timeout.ofReadyPods();
+        if (operation instanceof Fault.OnPods && areAllPodsReady(history))
+            return timeout.ofReadyPods();
         return timeout.ofNodes(history).plus(pausesOf(operation));
     }
 
     private static boolean areAllPodsReady(Timeline history) {
-        return Stream.of(State.Unready.class, State.Deleted.class).flatMap(type -> history.all(type).stream()).allMatch(span -> span.untilNanos() != Span.OPEN);
+        return Stream.of(State.Unready.class, State.Deleted.class)
+                .flatMap(type -> history.all(type).stream())
+                .allMatch(span -> span.untilNanos() != Span.OPEN);
     }
 
     /// Returns the time for which an operation may wait on purpose between two of its steps.

@@ -1,6 +1,6 @@
 package hearsay.simulations.shard;
-import hearsay.simulations.shard.NodeObstacles.Obstacle;
 
+import hearsay.simulations.shard.NodeObstacles.Obstacle;
 import hearsay.simulations.shard.ShardHistory.Vacancy;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,7 +52,9 @@ record Absences(
         long fromNanos = vacancy.fromNanos();
         if (obstacles.dropsAllPackets(Integer.parseInt(vacancy.master()), fromNanos))
             return Optional.of(with(vacancy, LossCause.CUT_OFF, vacancy.untilNanos()));
-        return logged.apply(vacancy.master()).stream().filter(failure -> failure.fromNanos() <= fromNanos && fromNanos <= failure.untilNanos())
+        return logged.apply(vacancy.master()).stream()
+                .filter(failure ->
+                        failure.fromNanos() <= fromNanos && fromNanos <= failure.untilNanos())
                 .flatMap(failure -> causedBy(failure, vacancy).stream())
                 .filter(loss ->
                         Math.min(loss.untilNanos(), healedNanos) - fromNanos > failoverNanos)

@@ -1,9 +1,8 @@
 package hearsay.simulations.shard;
-import hearsay.simulations.timeline.Span;
-import java.util.Optional;
 
 import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Request;
+import hearsay.simulations.timeline.Span;
 import hearsay.simulations.timeline.State;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /// The times in which clients got no service, each judged by its own requests. They differ from a
@@ -134,10 +134,10 @@ public final class ClientFailures {
     }
 
     /// Returns a span for each period of overlapping streaks.
-///
-/// @param outage the longest one of a shard
-List<Span<?>> spans(Optional<Downtime.Period> outage) {
-List<Span<?>> changes = new ArrayList<>();
+    ///
+    /// @param outage the longest one of a shard
+    List<Span<?>> spans(Optional<Downtime.Period> outage) {
+        List<Span<?>> changes = new ArrayList<>();
         List<Streak> period = new ArrayList<>();
         long untilNanos = 0;
         for (Streak streak :
@@ -156,7 +156,8 @@ List<Span<?>> changes = new ArrayList<>();
     }
 
     /// Counts the clients that failed for at least half as long as the one that failed longest.
-    private static Span<?> toSpan(List<Streak> period, long untilNanos, Optional<Downtime.Period> outage) {
+    private static Span<?> toSpan(
+            List<Streak> period, long untilNanos, Optional<Downtime.Period> outage) {
         Map<Integer, Spans> byClient = new TreeMap<>();
         Map<String, Integer> errors = new TreeMap<>();
         for (Streak streak : period) {
@@ -176,7 +177,14 @@ List<Span<?>> changes = new ArrayList<>();
                         .map(Map.Entry::getKey)
                         .toList();
         long fromNanos = period.getFirst().fromNanos;
-boolean isOutage = outage.filter(each -> Math.abs(each.fromNanos() - fromNanos) <= MAX_GAP_NANOS && (each.isOngoing() || Math.abs(each.untilNanos() - untilNanos) <= MAX_GAP_NANOS)).isPresent();
-return new Span<>(fromNanos, untilNanos, "", new State.Failing((int) count, usual, isOutage));
+        boolean isOutage =
+                outage.filter(each ->
+                                Math.abs(each.fromNanos() - fromNanos) <= MAX_GAP_NANOS
+                                        && (each.isOngoing()
+                                                || Math.abs(each.untilNanos() - untilNanos)
+                                                        <= MAX_GAP_NANOS))
+                        .isPresent();
+        return new Span<>(
+                fromNanos, untilNanos, "", new State.Failing((int) count, usual, isOutage));
     }
 }

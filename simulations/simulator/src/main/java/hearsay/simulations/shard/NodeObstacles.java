@@ -1,10 +1,4 @@
 package hearsay.simulations.shard;
-import hearsay.simulations.timeline.Timeline;
-import hearsay.simulations.timeline.State;
-import hearsay.simulations.timeline.Span;
-import java.util.function.Predicate;
-import java.util.Comparator;
-import java.util.function.BiPredicate;
 
 import hearsay.node.server.Conditions.Condition;
 import hearsay.simulations.nemesis.FaultScheduler;
@@ -12,31 +6,40 @@ import hearsay.simulations.nemesis.FaultScheduler.Attempt;
 import hearsay.simulations.shard.ServiceEffect.HitsRequests;
 import hearsay.simulations.shard.ServiceEffect.Isolates;
 import hearsay.simulations.shard.ServiceEffect.Plain;
+import hearsay.simulations.timeline.Span;
+import hearsay.simulations.timeline.State;
+import hearsay.simulations.timeline.Timeline;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
-/// The obstacles to a node's service. They follow from its spans, from the injected faults, and from the state of modelled nodes.
+/// The obstacles to a node's service. They follow from its spans, from the injected faults, and
+/// from the state of modelled nodes.
 final class NodeObstacles {
 
     record Obstacle(LossCause cause, long fromNanos, long untilNanos) {
-    static final Comparator<Obstacle> BY_TIME = Comparator.comparingLong(Obstacle::fromNanos).thenComparingLong(Obstacle::untilNanos);
+        static final Comparator<Obstacle> BY_TIME =
+                Comparator.comparingLong(Obstacle::fromNanos)
+                        .thenComparingLong(Obstacle::untilNanos);
 
-    Obstacle(LossCause cause, Span<?> span) {
-        this(cause, span.fromNanos(), span.untilNanos());
+        Obstacle(LossCause cause, Span<?> span) {
+            this(cause, span.fromNanos(), span.untilNanos());
+        }
     }
-}
 
     private final Timeline timeline;
-private final WorldPlan world;
+    private final WorldPlan world;
     private final FaultScheduler faults;
     private final List<Attempt> attempts;
     private final List<Host> hosts;
 
     /// @param hosts in port order; empty for real processes
     NodeObstacles(Timeline timeline, WorldPlan world, FaultScheduler faults, List<Host> hosts) {
-this.timeline = timeline;
+        this.timeline = timeline;
         this.world = world;
         this.faults = faults;
         this.hosts = hosts;
@@ -44,64 +47,99 @@ this.timeline = timeline;
     }
 
     /// Returns the times in which the node's own state kept it from serving.
-List<Obstacle> ofProcess(String node, BiPredicate<String, Long> wasMaster) {
-    List<Obstacle> found = new ArrayList<>();
-    for (Span<?> span : timeline.of(node)) {
-        long from = span.fromNanos();
-        switch (span.state()) {
-            case State.Down _, State.Loading _ -> found.add(new Obstacle(LossCause.DOWN, span));
-            case State.Paused _, State.Stalled _ -> found.add(new Obstacle(isFinalSave(span) ? LossCause.DOWN : LossCause.PAUSED, span));
-            case State.Refusing _ -> found.add(new Obstacle(LossCause.CLUSTER_DOWN, span));
-            case State.HandingOver _ -> found.add(new Obstacle(LossCause.ORDERED, span));
-            // A restarted master waits, because it may have been replaced.
-            case State.Up _ when world.isCluster() && from >= 0 -> found.add(new Obstacle(LossCause.CLUSTER_DOWN, from, Math.min(span.untilNanos(), timeline.next(from, node, State.Serving.class))));
-            // The slots still belong to the former ID, which never answers again.
-            case State.NewIdentity _ when wasMaster.test(node, from) -> found.add(new Obstacle(LossCause.DOWN, span));
-            case State.Created pod when isLostToSentinels(pod) -> found.add(new Obstacle(LossCause.UNREACHABLE, from, timeline.next(from, node, State.Replica.class)));
-            default -> {}
+    List<Obstacle> ofProcess(String node, BiPredicate<String, Long> wasMaster) {
+        List<Obstacle> found = new ArrayList<>();
+        for (Span<?> span : timeline.of(node)) {
+            long from = span.fromNanos();
+            switch (span.state()) {
+                case State.Down _, State.Loading _ -> found.add(new Obstacle(LossCause.DOWN, span));
+                case State.Paused _, State.Stalled _ ->
+                        found.add(
+                                new Obstacle(
+                                        isFinalSave(span) ? LossCause.DOWN : LossCause.PAUSED,
+                                        span));
+                case State.Refusing _ -> found.add(new Obstacle(LossCause.CLUSTER_DOWN, span));
+                case State.HandingOver _ -> found.add(new Obstacle(LossCause.ORDERED, span));
+                // A restarted master waits, because it may have been replaced.
+                case State.Up _ when world.isCluster() && from >= 0 ->
+                        found.add(
+                                new Obstacle(
+                                        LossCause.CLUSTER_DOWN,
+                                        from,
+                                        Math.min(
+                                                span.untilNanos(),
+                                                timeline.next(from, node, State.Serving.class))));
+                // The slots still belong to the former ID, which never answers again.
+                case State.NewIdentity _ when wasMaster.test(node, from) ->
+                        found.add(new Obstacle(LossCause.DOWN, span));
+                case State.Created pod when isLostToSentinels(pod) ->
+                        found.add(
+                                new Obstacle(
+                                        LossCause.UNREACHABLE,
+                                        from,
+                                        timeline.next(from, node, State.Replica.class)));
+                default -> {}
+            }
         }
+        found.sort(Obstacle.BY_TIME);
+        return found;
     }
-    found.sort(Obstacle.BY_TIME);
-    return found;
-}
 
-/// A node does not return from the stall for its last save.
-private boolean isFinalSave(Span<?> stall) {
-    return timeline.all(stall.subject(), State.Saved.class).stream().anyMatch(save -> save.state().isFinal() && save.fromNanos() == stall.fromNanos());
-}
+    /// A node does not return from the stall for its last save.
+    private boolean isFinalSave(Span<?> stall) {
+        return timeline.all(stall.subject(), State.Saved.class).stream()
+                .anyMatch(save -> save.state().isFinal() && save.fromNanos() == stall.fromNanos());
+    }
 
-/// Sentinels learn a node's new IP address only from its master, when it has become a replica.
-private boolean isLostToSentinels(State.Created pod) {
-    return world.sentinelPlan().sentinels() > 0 && pod.isNewAddress() && !world.platform().kubernetes().orElseThrow().announcesHostnames();
-}
+    /// Sentinels learn a node's new IP address only from its master, when it has become a replica.
+    private boolean isLostToSentinels(State.Created pod) {
+        return world.sentinelPlan().sentinels() > 0
+                && pod.isNewAddress()
+                && !world.platform().kubernetes().orElseThrow().announcesHostnames();
+    }
 
-/// Returns the faults of the network that were aimed at a node. It may have served despite them.
-List<Obstacle> ofLinks(String node, BiPredicate<String, Long> wasMaster) {
-    List<Obstacle> found = new ArrayList<>();
-    for (Span<?> span : timeline.of("")) {
-        if (span.state() instanceof State.Action action && action.targets().contains(node))
-            found.add(new Obstacle(LossCause.IMPAIRED, span.fromNanos(), Span.OPEN));
-        if (span.state() instanceof State.Impaired fault && fault.targets().contains(node)) {
-            boolean isCutOff = fault.isPartition() && canBeDetected(fault.others(), other -> wasMaster.test(other, span.fromNanos()));
-            found.add(new Obstacle(isCutOff ? LossCause.CUT_OFF : LossCause.IMPAIRED, span));
+    /// Returns the faults of the network that were aimed at a node. It may have served despite
+    /// them.
+    List<Obstacle> ofLinks(String node, BiPredicate<String, Long> wasMaster) {
+        List<Obstacle> found = new ArrayList<>();
+        for (Span<?> span : timeline.of("")) {
+            if (span.state() instanceof State.Action action && action.targets().contains(node))
+                found.add(new Obstacle(LossCause.IMPAIRED, span.fromNanos(), Span.OPEN));
+            if (span.state() instanceof State.Impaired fault && fault.targets().contains(node)) {
+                boolean isCutOff =
+                        fault.isPartition()
+                                && canBeDetected(
+                                        fault.others(),
+                                        other -> wasMaster.test(other, span.fromNanos()));
+                found.add(new Obstacle(isCutOff ? LossCause.CUT_OFF : LossCause.IMPAIRED, span));
+            }
         }
+        return found;
     }
-    return found;
-}
 
-List<Obstacle> partitionsOfOthers(String node) {
-    return timeline.all("", State.Impaired.class).stream().filter(span -> span.state().isPartition() && !span.state().targets().contains(node)).map(span -> new Obstacle(LossCause.IMPAIRED, span)).toList();
-}
+    List<Obstacle> partitionsOfOthers(String node) {
+        return timeline.all("", State.Impaired.class).stream()
+                .filter(span ->
+                        span.state().isPartition() && !span.state().targets().contains(node))
+                .map(span -> new Obstacle(LossCause.IMPAIRED, span))
+                .toList();
+    }
 
-/// Returns whether a partition takes its targets from enough nodes to have them declared failed.
-private boolean canBeDetected(List<Integer> others, Predicate<String> isMaster) {
-    if (others.isEmpty()) return true;
-    if (world.isCluster()) return others.stream().map(String::valueOf).filter(isMaster).count() > world.masters() / 2;
-    return others.stream().filter(port -> port < world.firstPort() || port > world.lastPort()).count() >= world.sentinelPlan().quorum();
-}
+    /// Returns whether a partition takes its targets from enough nodes to have them declared
+    /// failed.
+    private boolean canBeDetected(List<Integer> others, Predicate<String> isMaster) {
+        if (others.isEmpty()) return true;
+        if (world.isCluster())
+            return others.stream().map(String::valueOf).filter(isMaster).count()
+                    > world.masters() / 2;
+        return others.stream()
+                        .filter(port -> port < world.firstPort() || port > world.lastPort())
+                        .count()
+                >= world.sentinelPlan().quorum();
+    }
 
-/// Returns the obstacles that the event log does not show.
-List<Obstacle> unlogged(int port) {
+    /// Returns the obstacles that the event log does not show.
+    List<Obstacle> unlogged(int port) {
         List<Obstacle> found = new ArrayList<>();
         for (Attempt attempt : attempts)
             if (keepsClientsFrom(port, attempt)) {

@@ -1,16 +1,13 @@
 package hearsay.simulations.shard;
-import hearsay.simulations.timeline.Timeline;
-import hearsay.simulations.timeline.State;
-import hearsay.simulations.timeline.Span;
 
 import hearsay.node.fault.ClientFaultRule;
 import hearsay.simulations.check.Request;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.nemesis.FaultScheduler;
 import hearsay.simulations.shard.ServiceEffect.HitsRequests;
 import hearsay.simulations.shard.ShardHistory.Vacancy;
-import hearsay.simulations.testbed.Fact;
+import hearsay.simulations.timeline.Span;
+import hearsay.simulations.timeline.State;
+import hearsay.simulations.timeline.Timeline;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -31,9 +28,12 @@ final class SelectiveFaults {
         }
 
         void addIfOwn(Span<State.Hit> hit) {
-if (fromNanos <= hit.fromNanos() && hit.fromNanos() <= untilNanos && nodesByHit.size() < rule().times() && hit.state().rule().equals(rule()))
-nodesByHit.put(hit.fromNanos(), hit.subject());
-}
+            if (fromNanos <= hit.fromNanos()
+                    && hit.fromNanos() <= untilNanos
+                    && nodesByHit.size() < rule().times()
+                    && hit.state().rule().equals(rule()))
+                nodesByHit.put(hit.fromNanos(), hit.subject());
+        }
 
         Collection<String> findHitNodes(Request request) {
             return nodesByHit.subMap(request.sentNanos(), true, request.endNanos(), true).values();
@@ -65,7 +65,8 @@ nodesByHit.put(hit.fromNanos(), hit.subject());
                                 attempt.nanos(),
                                 Math.min(faults.endNanosOf(attempt), faults.healedNanos()),
                                 new TreeMap<>()));
-        for (var hit : timeline.all(State.Hit.class)) windows.forEach(window -> window.addIfOwn(hit));
+        for (var hit : timeline.all(State.Hit.class))
+            windows.forEach(window -> window.addIfOwn(hit));
     }
 
     /// Returns the whole time of each fault that has hit one of these failures on a master, and

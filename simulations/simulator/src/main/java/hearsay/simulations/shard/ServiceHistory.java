@@ -1,17 +1,12 @@
 package hearsay.simulations.shard;
-import hearsay.simulations.timeline.Span;
-import java.util.Optional;
-import hearsay.simulations.eventlog.EventLog;
-import java.util.Comparator;
 
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Request;
 import hearsay.simulations.check.RequestLog;
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.NodeNames;
 import hearsay.simulations.eventlog.ScenarioClock;
 import hearsay.simulations.nemesis.FaultScheduler;
+import hearsay.simulations.timeline.Span;
 import hearsay.simulations.timeline.Timeline;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.World;
@@ -19,8 +14,10 @@ import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -30,11 +27,9 @@ import java.util.stream.Collectors;
 /// It lasts from time 0 of the scenario until the final healing, by which every request has ended.
 public final class ServiceHistory {
 
-    
     private final Timeline whole;
-private final Timeline timeline;
-private final ShardHistory shards;
-    
+    private final Timeline timeline;
+    private final ShardHistory shards;
 
     private final List<RangeHistory> ranges = new ArrayList<>();
 
@@ -43,15 +38,16 @@ private final ShardHistory shards;
     private final long dueCount;
     private final long slowestWriteNanos;
 
-    private ServiceHistory(Timeline whole, Timeline unhealed,
+    private ServiceHistory(
+            Timeline whole,
+            Timeline unhealed,
             ShardHistory shards,
             RequestLog log,
             SelectiveFaults selective,
             BlindSpots blindSpots,
             long stuckNanos) {
-        
+
         this.shards = shards;
-        
 
         var index = new RequestIndex(log, shards);
         for (int i = 0; i < shards.ranges().size(); i++) {
@@ -71,22 +67,27 @@ private final ShardHistory shards;
         slowestWriteNanos = index.slowestWriteNanos();
         requests = index.due();
         clientFailures = index.clientFailures();
-this.whole = whole;
-timeline = unhealed.plus(clientFailures.spans(longestOutage()));
+        this.whole = whole;
+        timeline = unhealed.plus(clientFailures.spans(longestOutage()));
     }
 
     /// @param hosts the nodes of a simulated world; empty for real processes
     /// @param stuckNanos an outage that goes on after this time, and until the final healing,
     ///   cannot end by itself; [ShardHistory#OPEN] if the run does not show that of any outage
-    public static ServiceHistory of(Timeline whole,
+    public static ServiceHistory of(
+            Timeline whole,
             History history,
             WorldPlan world,
             FaultScheduler faults,
             List<Host> hosts,
             long stuckNanos) {
         var selective = new SelectiveFaults(whole, faults);
-var unhealed = whole.before(faults::isAfterHealing);
-return new ServiceHistory(whole, unhealed, shardsOf(unhealed, world, faults, hosts), history.requests(),
+        var unhealed = whole.before(faults::isAfterHealing);
+        return new ServiceHistory(
+                whole,
+                unhealed,
+                shardsOf(unhealed, world, faults, hosts),
+                history.requests(),
                 selective,
                 new BlindSpots(world, faults, selective, !hosts.isEmpty()),
                 stuckNanos);
@@ -98,29 +99,34 @@ return new ServiceHistory(whole, unhealed, shardsOf(unhealed, world, faults, hos
     }
 
     /// @param hosts the nodes of a simulated world; empty for real processes
-    public static ShardHistory shardsOf(Timeline timeline, WorldPlan world, FaultScheduler faults, List<Host> hosts) {
-return ShardTracker.of(timeline, world, faults, hosts);
-}
+    public static ShardHistory shardsOf(
+            Timeline timeline, WorldPlan world, FaultScheduler faults, List<Host> hosts) {
+        return ShardTracker.of(timeline, world, faults, hosts);
+    }
 
-    /// Returns the states of the nodes and of the clients, without the final healing and whatever that may have caused.
-public Timeline timeline() {
-    return timeline;
-}
+    /// Returns the states of the nodes and of the clients, without the final healing and whatever
+    /// that may have caused.
+    public Timeline timeline() {
+        return timeline;
+    }
 
-/// Returns the spans of the [#timeline] that a reader sees, from time 0 on.
-public List<Span<?>> changes() {
-    return timeline.listedSince(shards.startNanos());
-}
+    /// Returns the spans of the [#timeline] that a reader sees, from time 0 on.
+    public List<Span<?>> changes() {
+        return timeline.listedSince(shards.startNanos());
+    }
 
-/// Returns the states of the nodes until the very end of the run.
-public Timeline whole() {
-    return whole;
-}
+    /// Returns the states of the nodes until the very end of the run.
+    public Timeline whole() {
+        return whole;
+    }
 
-private Optional<Downtime.Period> longestOutage() {
-    return ranges.stream().flatMap(range -> range.downtime().atLeast(Downtime.MIN_ONGOING_NANOS).stream())
-            .max(Comparator.comparing(Downtime.Period::isOngoing).thenComparingLong(Downtime.Period::nanos));
-}
+    private Optional<Downtime.Period> longestOutage() {
+        return ranges.stream()
+                .flatMap(range -> range.downtime().atLeast(Downtime.MIN_ONGOING_NANOS).stream())
+                .max(
+                        Comparator.comparing(Downtime.Period::isOngoing)
+                                .thenComparingLong(Downtime.Period::nanos));
+    }
 
     public ClientFailures clientFailures() {
         return clientFailures;
@@ -129,8 +135,6 @@ private Optional<Downtime.Period> longestOutage() {
     public ShardHistory shards() {
         return shards;
     }
-
-    
 
     /// Returns the ranges of slots in order; none if the run had no requests.
     public List<RangeHistory> ranges() {

@@ -23,7 +23,9 @@ import java.util.stream.IntStream;
 /// @param failoverNanos the time within which a failover is normally over
 public record ShardHistory(
         List<Tenure> tenures,
-        List<Failover> failovers, List<Membership> memberships, List<Range> ranges,
+        List<Failover> failovers,
+        List<Membership> memberships,
+        List<Range> ranges,
         List<Vacancy> absences,
         long startNanos,
         long endNanos,
@@ -36,21 +38,22 @@ public record ShardHistory(
     /// The end of something that has not ended.
     public static final long OPEN = Long.MAX_VALUE;
 
-    /// A node belongs to a shard from some time on. That changes when a replica of a cluster migrates.
-///
-/// @param shard the index of the shard's initial master
-public record Membership(String node, int shard, long fromNanos) {}
+    /// A node belongs to a shard from some time on. That changes when a replica of a cluster
+    /// migrates.
+    ///
+    /// @param shard the index of the shard's initial master
+    public record Membership(String node, int shard, long fromNanos) {}
 
-/// The time for which one node was the master of a shard.
+    /// The time for which one node was the master of a shard.
     public record Tenure(
             int shard,
             String master,
             long fromNanos,
             long untilNanos,
             Optional<LossCause> endedBy) {
-boolean isOf(String node, long nanos) {
-return master.equals(node) && fromNanos <= nanos && nanos < untilNanos;
-}
+        boolean isOf(String node, long nanos) {
+            return master.equals(node) && fromNanos <= nanos && nanos < untilNanos;
+        }
 
         /// Returns the part between two times, if there is one.
         Optional<Tenure> within(long earliestNanos, long latestNanos) {
@@ -153,24 +156,30 @@ return master.equals(node) && fromNanos <= nanos && nanos < untilNanos;
 
     /// Returns whether a node was the master of its shard at some time, even if it did not serve.
     public boolean isMasterAt(String node, long nanos) {
-        return tenures.stream()
-                .anyMatch(each -> each.isOf(node, nanos)); }
+        return tenures.stream().anyMatch(each -> each.isOf(node, nanos));
+    }
 
-/// Returns the masters and replicas, in the order of their ports.
-public List<String> nodes() {
-    return memberships.stream().map(Membership::node).distinct().toList();
-}
+    /// Returns the masters and replicas, in the order of their ports.
+    public List<String> nodes() {
+        return memberships.stream().map(Membership::node).distinct().toList();
+    }
 
-/// Returns a node's [shard][Membership] at some time; -1 for a Sentinel.
-public int shardOf(String node, long nanos) {
-    return memberships.reversed().stream().filter(each -> each.node.equals(node) && each.fromNanos <= nanos).mapToInt(Membership::shard).findFirst().orElse(-1);
-}
+    /// Returns a node's [shard][Membership] at some time; -1 for a Sentinel.
+    public int shardOf(String node, long nanos) {
+        return memberships.reversed().stream()
+                .filter(each -> each.node.equals(node) && each.fromNanos <= nanos)
+                .mapToInt(Membership::shard)
+                .findFirst()
+                .orElse(-1);
+    }
 
-/// Returns the other nodes of a node's shard.
-public List<String> peersOf(String node, long nanos) {
-    int shard = shardOf(node, nanos);
-    return nodes().stream().filter(other -> !other.equals(node) && shardOf(other, nanos) == shard).toList();
-}
+    /// Returns the other nodes of a node's shard.
+    public List<String> peersOf(String node, long nanos) {
+        int shard = shardOf(node, nanos);
+        return nodes().stream()
+                .filter(other -> !other.equals(node) && shardOf(other, nanos) == shard)
+                .toList();
+    }
 
     /// Returns the index of a key's range. Clients without cluster mode use only the first shard.
     int rangeOf(String key) {

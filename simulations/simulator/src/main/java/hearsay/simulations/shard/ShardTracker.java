@@ -1,30 +1,20 @@
 package hearsay.simulations.shard;
-import hearsay.simulations.timeline.Timeline;
-import java.util.stream.Stream;
-import hearsay.simulations.timeline.State;
-import hearsay.simulations.timeline.Span;
-import hearsay.simulations.world.Host;
-import java.util.Comparator;
-import hearsay.simulations.shard.ShardHistory.Membership;
-import hearsay.simulations.shard.NodeObstacles.Obstacle;
 
 import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.topology.ClusterPlan;
-import hearsay.sentinel.model.Milestone;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.EventNames;
-import hearsay.simulations.eventlog.LogLine;
-import hearsay.simulations.eventlog.PlatformEvents;
-import hearsay.simulations.eventlog.SentinelMilestoneEvent;
-import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.nemesis.FaultScheduler;
-import hearsay.simulations.serverlog.ServerEvent;
+import hearsay.simulations.shard.NodeObstacles.Obstacle;
 import hearsay.simulations.shard.ShardHistory.Failover;
+import hearsay.simulations.shard.ShardHistory.Membership;
 import hearsay.simulations.shard.ShardHistory.Tenure;
 import hearsay.simulations.shard.ShardHistory.Vacancy;
-import hearsay.simulations.testbed.Fact;
+import hearsay.simulations.timeline.Span;
+import hearsay.simulations.timeline.State;
+import hearsay.simulations.timeline.Timeline;
+import hearsay.simulations.world.Host;
 import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,14 +22,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Derives the [ShardHistory] from the roles and elections in a timeline.
 final class ShardTracker {
 
     /// A cluster gives up a manual failover after 5 s.
     private static final long ORDER_VALIDITY_NANOS = 6_000_000_000L;
-
-    
 
     private static final class Shard {
         final int firstSlot;
@@ -70,9 +59,10 @@ final class ShardTracker {
 
     private static final class Node {
         final String name;
-        
+
         int shard;
         boolean isMaster;
+
         Node(String name, int shard) {
             this.name = name;
             this.shard = shard;
@@ -86,7 +76,7 @@ final class ShardTracker {
     private final Map<Integer, Shard> shards = new TreeMap<>();
     private final List<Tenure> tenures = new ArrayList<>();
     private final List<Failover> failovers = new ArrayList<>();
-private final List<Membership> memberships = new ArrayList<>();
+    private final List<Membership> memberships = new ArrayList<>();
 
     private ShardTracker(WorldPlan world, NodeObstacles obstacles) {
         this.world = world;
@@ -95,7 +85,7 @@ private final List<Membership> memberships = new ArrayList<>();
             int port = world.firstPort() + index;
             var node = new Node(Integer.toString(port), world.shardIndexOf(port));
             nodes.put(node.name, node);
-memberships.add(new Membership(node.name, node.shard, 0));
+            memberships.add(new Membership(node.name, node.shard, 0));
             if (node.shard != index) continue;
             SlotSet slots = initialSlots(index);
             shards.put(index, new Shard(slots, node));
@@ -105,7 +95,7 @@ memberships.add(new Membership(node.name, node.shard, 0));
 
     static ShardHistory of(
             Timeline timeline, WorldPlan world, FaultScheduler faults, List<Host> hosts) {
-var obstacles = new NodeObstacles(timeline, world, faults, hosts);
+        var obstacles = new NodeObstacles(timeline, world, faults, hosts);
         var tracker = new ShardTracker(world, obstacles);
         timeline.spans().forEach(tracker::onSpan);
         for (Shard shard : tracker.shards.values())
@@ -124,7 +114,9 @@ var obstacles = new NodeObstacles(timeline, world, faults, hosts);
                         faults.healedNanos());
         return new ShardHistory(
                 tracker.tenures,
-                tracker.failovers, tracker.memberships, ranges,
+                tracker.failovers,
+                tracker.memberships,
+                ranges,
                 ranges.stream().flatMap(range -> absences.of(range.vacancies()).stream()).toList(),
                 faults.startNanos(),
                 faults.endNanos(),
@@ -140,45 +132,57 @@ var obstacles = new NodeObstacles(timeline, world, faults, hosts);
     }
 
     private void onSpan(Span<?> span) {
-    long nanos = Math.max(0, span.fromNanos());
-    if (span.state() instanceof State.Leads leader && leader.isForced())
-        shards.forEach((index, shard) -> {
-            if (shards.size() == 1 || world.masterName(index).equals(leader.group())) order(shard, nanos);
-        });
-    Node node = nodes.get(span.state() instanceof State.Migrating move ? move.target() : span.subject());
-    if (node == null || !shards.containsKey(node.shard)) return;
-    Shard shard = shardOf(node);
-    switch (span.state()) {
-        case State.Migrating move -> owners.beginMove(SlotSet.range(move.first(), move.last()), node.shard, nanos);
-        case State.Migrated move -> owners.finishMove(SlotSet.range(move.first(), move.last()), node.shard, nanos);
-        case State.Ordered _ -> order(shard, nanos);
-        case State.OrderAbandoned _ when world.managed().isPresent() -> shard.order = Optional.empty();
-        case State.Elected _ -> onElected(node, nanos);
-        case State.InitialMaster _, State.Master _ -> {
-            node.isMaster = true;
-            // In a cluster, a node also becomes a master when it is reset.
-            boolean isPromoted = !world.isCluster() && span.state() instanceof State.Master;
-            // Real processes keep the roles that the previous run has left.
-            if (isPromoted || nanos == 0) replace(shard, node, nanos);
+        long nanos = Math.max(0, span.fromNanos());
+        if (span.state() instanceof State.Leads leader && leader.isForced())
+            shards.forEach((index, shard) -> {
+                if (shards.size() == 1 || world.masterName(index).equals(leader.group()))
+                    order(shard, nanos);
+            });
+        Node node =
+                nodes.get(
+                        span.state() instanceof State.Migrating move
+                                ? move.target()
+                                : span.subject());
+        if (node == null || !shards.containsKey(node.shard)) return;
+        Shard shard = shardOf(node);
+        switch (span.state()) {
+            case State.Migrating move ->
+                    owners.beginMove(SlotSet.range(move.first(), move.last()), node.shard, nanos);
+            case State.Migrated move ->
+                    owners.finishMove(SlotSet.range(move.first(), move.last()), node.shard, nanos);
+            case State.Ordered _ -> order(shard, nanos);
+            case State.OrderAbandoned _ when world.managed().isPresent() ->
+                    shard.order = Optional.empty();
+            case State.Elected _ -> onElected(node, nanos);
+            case State.InitialMaster _, State.Master _ -> {
+                node.isMaster = true;
+                // In a cluster, a node also becomes a master when it is reset.
+                boolean isPromoted = !world.isCluster() && span.state() instanceof State.Master;
+                // Real processes keep the roles that the previous run has left.
+                if (isPromoted || nanos == 0) replace(shard, node, nanos);
+            }
+            case State.Replica role -> {
+                node.isMaster = false;
+                if (shard.master == node)
+                    nodes.values().stream()
+                            .filter(other -> other.shard == node.shard && other.isMaster)
+                            .findFirst()
+                            .ifPresent(other -> replace(shard, other, nanos));
+                Optional.ofNullable(nodes.get(role.peer()))
+                        .ifPresent(master -> follow(node, master, nanos));
+            }
+            default -> {}
         }
-        case State.Replica role -> {
-            node.isMaster = false;
-            if (shard.master == node)
-                nodes.values().stream().filter(other -> other.shard == node.shard && other.isMaster).findFirst().ifPresent(other -> replace(shard, other, nanos));
-            Optional.ofNullable(nodes.get(role.peer())).ifPresent(master -> follow(node, master, nanos));
-        }
-        default -> {}
     }
-}
 
-/// A master of a cluster follows another shard when it has lost all its slots.
+    /// A master of a cluster follows another shard when it has lost all its slots.
     private void follow(Node node, Node master, long nanos) {
         if (!world.isCluster() || node.shard == master.shard) return;
         Shard left = shardOf(node);
         if (left.master == node && shards.containsKey(master.shard))
             owners.finishMove(owners.slotsOf(node.shard), master.shard, nanos);
         node.shard = master.shard;
-memberships.add(new Membership(node.name, node.shard, nanos));
+        memberships.add(new Membership(node.name, node.shard, nanos));
     }
 
     private static void order(Shard shard, long nanos) {
@@ -259,43 +263,72 @@ memberships.add(new Membership(node.name, node.shard, nanos));
     private Onset explainReplacement(Shard shard, long nanos) {
         boolean isManaged = world.managed().isPresent();
         long timeoutNanos = world.detectionTimeout().toNanos();
-        
+
         var order =
                 shard.order.filter(
                         _ -> isManaged || nanos - shard.orderedNanos <= ORDER_VALIDITY_NANOS);
-        List<Obstacle> own = duringTenure(loggedObstacles(shard.master.name), shard, nanos).toList();
-    List<Obstacle> failures = own.stream().filter(each -> each.cause().callsForFailover()).toList();
-    if (order.isPresent() && failures.stream().allMatch(each -> each.untilNanos() != Span.OPEN)) return order.get();
-    return Onset.ofExit(failures, nanos - timeoutNanos).filter(_ -> isManaged && order.isEmpty())
-            .orElseGet(() -> Onset.of(failures, impairmentsOf(shard, own, nanos), nanos, timeoutNanos, order.isPresent()))
-            .since(shard.sinceNanos);
-}
+        List<Obstacle> own =
+                duringTenure(loggedObstacles(shard.master.name), shard, nanos).toList();
+        List<Obstacle> failures =
+                own.stream().filter(each -> each.cause().callsForFailover()).toList();
+        if (order.isPresent() && failures.stream().allMatch(each -> each.untilNanos() != Span.OPEN))
+            return order.get();
+        return Onset.ofExit(failures, nanos - timeoutNanos)
+                .filter(_ -> isManaged && order.isEmpty())
+                .orElseGet(() ->
+                        Onset.of(
+                                failures,
+                                impairmentsOf(shard, own, nanos),
+                                nanos,
+                                timeoutNanos,
+                                order.isPresent()))
+                .since(shard.sinceNanos);
+    }
 
-/// A partition that was aimed at others explains a failover only if no recent fault was aimed at the master.
-private List<Obstacle> impairmentsOf(Shard shard, List<Obstacle> own, long nanos) {
-    long recentNanos = nanos - ShardHistory.failoverNanos(world);
-    var indirect = duringTenure(obstacles.partitionsOfOthers(shard.master.name), shard, nanos)
-            .filter(each -> nanos - Math.max(shard.sinceNanos, each.fromNanos()) >= world.detectionTimeout().toNanos() / 4);
-    return Stream.concat(own.stream().filter(each -> each.cause() == LossCause.IMPAIRED), indirect)
-            .sorted(Comparator.comparing((Obstacle each) -> each.untilNanos() >= recentNanos && own.contains(each))
-                    .thenComparingLong(Obstacle::untilNanos).thenComparingLong(Obstacle::fromNanos).reversed())
-            .toList();
-}
+    /// A partition that was aimed at others explains a failover only if no recent fault was aimed
+    /// at the master.
+    private List<Obstacle> impairmentsOf(Shard shard, List<Obstacle> own, long nanos) {
+        long recentNanos = nanos - ShardHistory.failoverNanos(world);
+        var indirect =
+                duringTenure(obstacles.partitionsOfOthers(shard.master.name), shard, nanos)
+                        .filter(each ->
+                                nanos - Math.max(shard.sinceNanos, each.fromNanos())
+                                        >= world.detectionTimeout().toNanos() / 4);
+        return Stream.concat(
+                        own.stream().filter(each -> each.cause() == LossCause.IMPAIRED), indirect)
+                .sorted(
+                        Comparator.comparing((Obstacle each) ->
+                                        each.untilNanos() >= recentNanos && own.contains(each))
+                                .thenComparingLong(Obstacle::untilNanos)
+                                .thenComparingLong(Obstacle::fromNanos)
+                                .reversed())
+                .toList();
+    }
 
-/// Returns the obstacles in the tenure of a shard's master, as they were known at some time.
-private static Stream<Obstacle> duringTenure(List<Obstacle> all, Shard shard, long nanos) {
-    return all.stream().filter(each -> each.untilNanos() > shard.sinceNanos && each.fromNanos() <= nanos)
-            .map(each -> each.untilNanos() > nanos ? new Obstacle(each.cause(), each.fromNanos(), Span.OPEN) : each);
-}
+    /// Returns the obstacles in the tenure of a shard's master, as they were known at some time.
+    private static Stream<Obstacle> duringTenure(List<Obstacle> all, Shard shard, long nanos) {
+        return all.stream()
+                .filter(each -> each.untilNanos() > shard.sinceNanos && each.fromNanos() <= nanos)
+                .map(each ->
+                        each.untilNanos() > nanos
+                                ? new Obstacle(each.cause(), each.fromNanos(), Span.OPEN)
+                                : each);
+    }
 
-private List<Obstacle> loggedObstacles(String node) {
-    return Stream.concat(obstacles.ofProcess(node, this::wasMaster).stream(), obstacles.ofLinks(node, this::wasMaster).stream()).sorted(Obstacle.BY_TIME).toList();
-}
+    private List<Obstacle> loggedObstacles(String node) {
+        return Stream.concat(
+                        obstacles.ofProcess(node, this::wasMaster).stream(),
+                        obstacles.ofLinks(node, this::wasMaster).stream())
+                .sorted(Obstacle.BY_TIME)
+                .toList();
+    }
 
-private boolean wasMaster(String node, long nanos) {
-    return tenures.stream().anyMatch(each -> each.isOf(node, nanos))
-            || shards.values().stream().anyMatch(shard -> shard.master.name.equals(node) && shard.sinceNanos <= nanos);
-}
+    private boolean wasMaster(String node, long nanos) {
+        return tenures.stream().anyMatch(each -> each.isOf(node, nanos))
+                || shards.values().stream()
+                        .anyMatch(shard ->
+                                shard.master.name.equals(node) && shard.sinceNanos <= nanos);
+    }
 
     private void endTenure(Shard shard, long nanos, Optional<Onset> onset) {
         tenures.add(
@@ -318,8 +351,8 @@ private boolean wasMaster(String node, long nanos) {
         long fromNanos = shard.recordedNanos;
         shard.recordedNanos = untilNanos;
         var all = new ArrayList<>(obstacles.unlogged(Integer.parseInt(master.name)));
-all.addAll(obstacles.ofProcess(master.name, this::wasMaster));
-for (var each : all)
+        all.addAll(obstacles.ofProcess(master.name, this::wasMaster));
+        for (var each : all)
             new Vacancy(
                             shard.firstSlot,
                             master.name,
@@ -330,8 +363,6 @@ for (var each : all)
                     .within(fromNanos, untilNanos)
                     .ifPresent(shard.vacancies::add);
     }
-
-    
 
     private Shard shardOf(Node node) {
         return Objects.requireNonNull(shards.get(node.shard));

@@ -1,5 +1,4 @@
 package hearsay.simulations.sim;
-import hearsay.simulations.runner.SeedRuns;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
@@ -31,11 +30,11 @@ import hearsay.simulations.report.ViolationFormatter;
 import hearsay.simulations.rerun.SecondRuns;
 import hearsay.simulations.runner.Experiment;
 import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.runner.WorldPool;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.trace.JsonLinesWriter;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,12 +1,11 @@
 package hearsay.simulations.sim;
-import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.page.ManyRunsData;
 import hearsay.simulations.page.Page;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.report.CommandLineBuilder;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.web.FormData;
 import hearsay.simulations.web.HttpResponse;
 import hearsay.simulations.web.PageServer;
@@ -51,8 +50,7 @@ final class SeedsSite implements AutoCloseable {
         long seed = Long.parseLong(form.required("seed"));
         ScenarioSite site = sitesBySeed.get(seed);
         if (site == null) {
-            var run =
-                    new RunData(SeedRuns.recorded(scenario, seed), command.simCommand(seed));
+            var run = new RunData(SeedRuns.recorded(scenario, seed), command.simCommand(seed));
             site = new ScenarioSite(run, command, Optional.of(0));
             sitesBySeed.put(seed, site);
         }

@@ -1,15 +1,14 @@
 package hearsay.simulations.sim;
-import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.check.Invariant;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.report.OutputDirectory;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.runner.Shrinker;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFormatter;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -84,9 +83,7 @@ final class ShrinkRunner {
     /// A scenario that fails to run does not count as a violation.
     private static boolean violates(Scenario scenario, long seed, Invariant invariant) {
         try {
-            return SeedRuns.of(scenario.with(List.of(invariant.name())), seed)
-                    .verdicts()
-                    .stream()
+            return SeedRuns.of(scenario.with(List.of(invariant.name())), seed).verdicts().stream()
                     .anyMatch(verdict ->
                             verdict instanceof InvariantResult.Violated
                                     && verdict.invariant().equals(invariant));

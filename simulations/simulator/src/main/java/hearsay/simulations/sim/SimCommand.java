@@ -1,5 +1,4 @@
 package hearsay.simulations.sim;
-import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
@@ -28,16 +27,15 @@ import hearsay.simulations.runner.Experiment;
 import hearsay.simulations.runner.RunJournal;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.runner.Sweep;
 import hearsay.simulations.runner.Variant;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.runner.WorldPool;
-import hearsay.simulations.scenario.Fix;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFormatter;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.text.Durations;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -50,7 +48,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -397,11 +394,10 @@ public final class SimCommand implements Callable<Integer> {
             runs = Experiment.record(List.of(scenario), seedValue, printer.progress());
         }
         long elapsedNanos = System.nanoTime() - startNanos;
-        SecondRuns secondRuns =
-                runAgain(VariantResults.of(runs));
+        SecondRuns secondRuns = runAgain(VariantResults.of(runs));
         RunResult result = secondRuns.applyTo(runs.getFirst());
         AnswerText text = AnswerText.of(result, showAll).secondRuns(secondRuns);
-        
+
         if (!showAll) text.evidence(ViolationFormatter.formatBriefly(result));
         String speed =
                 ": %s of virtual time in %s"
@@ -437,7 +433,7 @@ public final class SimCommand implements Callable<Integer> {
         CommandLineBuilder command = options.commandLineBuilder(scenarioName);
         var page = new RunData(result, command.simCommand(seedValue));
         page.setAdditions(secondRuns::addTo);
-        
+
         pageOptions.show(page, command, writer());
         return code;
     }
@@ -528,8 +524,7 @@ public final class SimCommand implements Callable<Integer> {
         return results.verdict().exitCode();
     }
 
-    private SecondRuns runAgain(VariantResults first)
-            throws IOException, InterruptedException {
+    private SecondRuns runAgain(VariantResults first) throws IOException, InterruptedException {
         SecondRuns runs = rerunner().run(first);
         JsonReport.putAll(writer(), runs.toJson().members());
         return runs;

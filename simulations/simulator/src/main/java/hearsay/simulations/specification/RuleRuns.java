@@ -1,5 +1,4 @@
 package hearsay.simulations.specification;
-import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.answer.LimitResult;
 import hearsay.simulations.answer.Outcome;
@@ -13,11 +12,11 @@ import hearsay.simulations.limit.Limit;
 import hearsay.simulations.runner.LocalSeedRunner;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.runner.Variant;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.specification.RuleResult.Status;
 import hearsay.simulations.step.Step;
 import hearsay.simulations.world.RulesPlan;

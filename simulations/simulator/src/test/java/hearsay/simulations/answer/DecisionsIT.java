@@ -1,5 +1,4 @@
 package hearsay.simulations.answer;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,13 +12,13 @@ import hearsay.simulations.runner.Candidate;
 import hearsay.simulations.runner.Experiment;
 import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.runner.Sweep;
 import hearsay.simulations.scenario.OperationResult;
 import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.serverlog.ServerEvent;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.tiers.ComputeOnly;
@@ -109,9 +108,11 @@ class DecisionsIT {
     @ValueSource(strings = {"yes", "no"})
     void upgrade_of_large_shards_never_has_two_nodes_down(String failsOver) {
         RunResult run =
-                SeedRuns.of(ScenarioCatalogue.scenario(
+                SeedRuns.of(
+                        ScenarioCatalogue.scenario(
                                 "choose-upgrade",
-                                new TreeMap<>(Map.of("data", "20gb", "failover-first", failsOver))), 1);
+                                new TreeMap<>(Map.of("data", "20gb", "failover-first", failsOver))),
+                        1);
 
         Set<String> away = new TreeSet<>();
         int stopCount = 0;
@@ -138,7 +139,8 @@ class DecisionsIT {
             String version, String buffer) {
         var settings = Map.of("version", version, "buffer", buffer, "data", "1gb", "lasts", "100s");
         RunResult run =
-                SeedRuns.of(ScenarioCatalogue.scenario("choose-memory", new TreeMap<>(settings)), 1);
+                SeedRuns.of(
+                        ScenarioCatalogue.scenario("choose-memory", new TreeMap<>(settings)), 1);
 
         assertThat(run.metrics())
                 .filteredOn(metric -> metric.id().equals(MetricId.UNFINISHED_FULL_SYNCS))

@@ -11,9 +11,7 @@ class HarmTest {
     @ParameterizedTest
     @CsvSource({"2, SYNC_LOOP", "200, LOST_WRITES"})
     void size_of_a_loss_decides_its_rank(int lostCount, Kind first) {
-        var harms =
-                Stream.of(
-                        Kind.LOST_WRITES.of(lostCount, ""), Kind.SYNC_LOOP.of(0, ""));
+        var harms = Stream.of(Kind.LOST_WRITES.of(lostCount, ""), Kind.SYNC_LOOP.of(0, ""));
 
         assertThat(Harm.worstOfEach(harms).getFirst().kind()).isEqualTo(first);
     }

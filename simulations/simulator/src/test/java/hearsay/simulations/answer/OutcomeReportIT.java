@@ -1,6 +1,4 @@
 package hearsay.simulations.answer;
-import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.rerun.AdviceFixture.advice;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,10 +11,11 @@ import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.rerun.AdviceFixture;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ComputeOnly;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("The summary answer of a run")
 @ComputeOnly
 class OutcomeReportIT {
-private static final Scenario CLUSTER = ScenarioCatalogue.scenario("kill-master");
+    private static final Scenario CLUSTER = ScenarioCatalogue.scenario("kill-master");
 
     private static final long SECOND_NANOS = 1_000_000_000;
     private static final String CLIENTS_DESCRIPTION =
@@ -137,7 +136,8 @@ private static final Scenario CLUSTER = ScenarioCatalogue.scenario("kill-master"
         var sampled = MetricId.AVAILABILITY.of(Reading.between(100, 77, 100, "it is a sample"));
 
         assertThat(
-                        OutcomeReport.findings(CLUSTER, List.of(run), List.of(run.toRow(List.of(sampled))))
+                        OutcomeReport.findings(
+                                        CLUSTER, List.of(run), List.of(run.toRow(List.of(sampled))))
                                 .main())
                 .noneMatch(sentence -> sentence.contains("No request fails"));
     }
@@ -471,7 +471,8 @@ private static final Scenario CLUSTER = ScenarioCatalogue.scenario("kill-master"
     }
 
     private static List<String> describe(List<RunSummary> runs) {
-        return OutcomeReport.findings(CLUSTER, runs, runs.stream().map(OutcomeReportIT::rowOf).toList())
+        return OutcomeReport.findings(
+                        CLUSTER, runs, runs.stream().map(OutcomeReportIT::rowOf).toList())
                 .main();
     }
 

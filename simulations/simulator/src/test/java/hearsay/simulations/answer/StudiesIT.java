@@ -1,5 +1,4 @@
 package hearsay.simulations.answer;
-import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.rerun.AdviceFixture.advice;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,11 +13,11 @@ import hearsay.simulations.runner.Candidate;
 import hearsay.simulations.runner.Experiment;
 import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.runner.Sweep;
 import hearsay.simulations.runner.Variant;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.scenario.Study;
 import hearsay.simulations.scenario.SyncBuffer;
 import hearsay.tiers.ComputeOnly;
@@ -42,8 +41,7 @@ class StudiesIT {
 
     @Test
     void master_that_returns_with_an_old_snapshot_is_advised_an_aof() {
-        var run =
-                SeedRuns.of(study("down-after", "down-after=5s", "restart=1s", "save=3600 1"), 1);
+        var run = SeedRuns.of(study("down-after", "down-after=5s", "restart=1s", "save=3600 1"), 1);
 
         assertThat(advice(run)).containsPattern("What helps: .*appendonly=yes");
     }
@@ -225,12 +223,14 @@ class StudiesIT {
                         String.join(
                                 "\n",
                                 Answer.of(
-                                                SeedRuns.of(judged(
+                                                SeedRuns.of(
+                                                        judged(
                                                                 study(
                                                                         "node-timeout",
                                                                         "timeout=2s",
                                                                         "restart=8s"),
-                                                                "outage < 1m"), 1))
+                                                                "outage < 1m"),
+                                                        1))
                                         .sentences()))
                 .contains(
                         "PASSED WITH HARM",

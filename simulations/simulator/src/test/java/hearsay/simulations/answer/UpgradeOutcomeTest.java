@@ -1,10 +1,9 @@
 package hearsay.simulations.answer;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -40,6 +39,7 @@ class UpgradeOutcomeTest {
 
     private static List<String> summarize(Map<String, String> settings) {
         return OutcomeReport.of(
-                SeedRuns.of(ScenarioCatalogue.scenario("rolling-upgrade", new TreeMap<>(settings)), 1));
+                SeedRuns.of(
+                        ScenarioCatalogue.scenario("rolling-upgrade", new TreeMap<>(settings)), 1));
     }
 }

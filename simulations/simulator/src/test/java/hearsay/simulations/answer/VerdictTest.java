@@ -1,16 +1,15 @@
 package hearsay.simulations.answer;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.report.ResultJson;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFormatter;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,9 +98,7 @@ class VerdictTest {
 
     @Test
     void counter_may_decrease_on_a_demoted_master_that_resyncs() {
-        assertThat(
-                        Verdict.of(SeedRuns.of(ScenarioCatalogue.scenario("managed-dns"), 5))
-                                .failures())
+        assertThat(Verdict.of(SeedRuns.of(ScenarioCatalogue.scenario("managed-dns"), 5)).failures())
                 .isEmpty();
     }
 

@@ -1,11 +1,10 @@
 package hearsay.simulations.ask;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.preload.PreloadedProgram;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.RealServers;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import java.time.Duration;

@@ -1,6 +1,4 @@
 package hearsay.simulations.campaign;
-import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.answer.TimelineText;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,10 +8,12 @@ import com.typesafe.config.ConfigRenderOptions;
 import hearsay.client.connection.Reply;
 import hearsay.node.config.StockConfig;
 import hearsay.node.version.ServerVersion;
+import hearsay.simulations.answer.TimelineText;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.ask.PastConsole;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.preload.PreloadedProgram;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.Races;
 import hearsay.simulations.scenario.RealServers;
@@ -21,7 +21,6 @@ import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.testbed.OwnDefaults;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;

@@ -1,5 +1,4 @@
 package hearsay.simulations.campaign;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import hearsay.client.demonstration.Entry;
 import hearsay.client.routing.RedisClient;
 import hearsay.simulations.answer.Answer;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.usercode.UserClasses;
 import hearsay.tiers.ComputeOnly;
@@ -76,8 +75,7 @@ class UserCodeIT {
                 ScenarioCatalogue.find(tempDir.resolve("stock.conf").toString(), new TreeMap<>());
         var answer = Answer.of(SeedRuns.of(scenario, 1));
         assertThat(manual).contains(answer.headline().text()).contains(answer.findings().main());
-        assertThat(SeedRuns.of(scenario, 7).hash())
-                .isEqualTo(SeedRuns.of(scenario, 7).hash());
+        assertThat(SeedRuns.of(scenario, 7).hash()).isEqualTo(SeedRuns.of(scenario, 7).hash());
     }
 
     @Test

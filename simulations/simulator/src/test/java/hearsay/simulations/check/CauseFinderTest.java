@@ -1,5 +1,4 @@
 package hearsay.simulations.check;
-import hearsay.simulations.eventlog.EventLog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +6,7 @@ import hearsay.client.demonstration.Breach;
 import hearsay.client.demonstration.Disturbance;
 import hearsay.client.demonstration.Entry;
 import hearsay.node.port.Log;
+import hearsay.simulations.eventlog.EventLog;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.testbed.Fact;
@@ -70,12 +70,12 @@ class CauseFinderTest {
     }
 
     private static CauseFinder finderOf(List<EventLogEntry> entries) {
-var log = new EventLog(() -> 0);
-entries.forEach(log::add);
-return CauseFinder.of(log);
-}
+        var log = new EventLog(() -> 0);
+        entries.forEach(log::add);
+        return CauseFinder.of(log);
+    }
 
-private static EventLogEntry logEntry(long second, String source, String type, String text) {
+    private static EventLogEntry logEntry(long second, String source, String type, String text) {
         return new EventLogEntry(
                 seconds(second),
                 source,

@@ -1,10 +1,9 @@
 package hearsay.simulations.check;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.QuickScenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

@@ -1,12 +1,11 @@
 package hearsay.simulations.check;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.gossip.routing.HashSlot;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -32,8 +31,10 @@ class MigratedWritesTest {
                 lasts = 4s, world.redis-conf.enable-debug-command = yes
                 """;
         int slot = HashSlot.of(kind.substring(0, kind.length() - 1) + ":0");
-        return SeedRuns.of(QuickScenario.read(
-                        text.formatted(kind, until, slot, moreFaults), "m.conf", new TreeMap<>()), 1);
+        return SeedRuns.of(
+                QuickScenario.read(
+                        text.formatted(kind, until, slot, moreFaults), "m.conf", new TreeMap<>()),
+                1);
     }
 
     private static InvariantResult verdict(RunResult result) {

@@ -1,15 +1,14 @@
 package hearsay.simulations.data;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFormatter;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.step.StepReport;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -81,8 +80,7 @@ class DataComparisonTest {
                         + "{ expect = fixture, node = 7000, within = 1ms }";
 
         StepReport report =
-                SeedRuns.of(read("standalone", steps, "world.version = valkey-9.1.0"), 1)
-                        .steps();
+                SeedRuns.of(read("standalone", steps, "world.version = valkey-9.1.0"), 1).steps();
 
         assertThat(report.results().getFirst().detail())
                 .isEqualTo("Skipped the parts that begin with DELEX, XDELEX, VADD, ARSET.");

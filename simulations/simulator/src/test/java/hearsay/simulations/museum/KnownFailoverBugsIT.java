@@ -1,5 +1,4 @@
 package hearsay.simulations.museum;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,9 +6,9 @@ import hearsay.gossip.member.Member;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.eventlog.EventNames;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.SimulatedCli;
 import hearsay.simulations.world.World;

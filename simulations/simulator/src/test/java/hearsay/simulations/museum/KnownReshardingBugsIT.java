@@ -1,14 +1,13 @@
 package hearsay.simulations.museum;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.gossip.member.Member;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.network.NetworkRoute;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.SimulatedCli;
 import hearsay.simulations.world.World;

@@ -1,10 +1,9 @@
 package hearsay.simulations.page;
-import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.helpers.Browser;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;

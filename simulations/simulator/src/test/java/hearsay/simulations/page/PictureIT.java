@@ -1,13 +1,12 @@
 package hearsay.simulations.page;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.helpers.Browser;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.traffic.MessageContent.Kind;
 import hearsay.simulations.traffic.RecordedMessage;
 import hearsay.tiers.ComputeOnly;

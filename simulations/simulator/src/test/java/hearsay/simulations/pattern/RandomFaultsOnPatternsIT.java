@@ -1,13 +1,12 @@
 package hearsay.simulations.pattern;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.answer.OutcomeReport;
 import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Randomized;
 import java.util.stream.LongStream;

@@ -1,12 +1,11 @@
 package hearsay.simulations.pattern;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.client.demonstration.Settings;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.QuickScenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

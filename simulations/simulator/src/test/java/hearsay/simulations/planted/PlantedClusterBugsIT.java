@@ -1,13 +1,12 @@
 package hearsay.simulations.planted;
-import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.scenario.RunPlan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.gossip.rules.Rules;
 import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.runner.SeedRuns;
+import hearsay.simulations.scenario.RunPlan;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.world.ProcessBehavior;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Randomized;
@@ -65,7 +64,8 @@ class PlantedClusterBugsIT {
     }
 
     private static List<Violation> findViolations(Scenario scenario, Rules rules, long seed) {
-        var result = SeedRuns.of(RunPlan.of(scenario, seed).with(ProcessBehavior.DEFAULT.with(rules)));
+        var result =
+                SeedRuns.of(RunPlan.of(scenario, seed).with(ProcessBehavior.DEFAULT.with(rules)));
         var violations = new ArrayList<Violation>();
         for (InvariantResult verdict : result.verdicts()) {
             if (!(verdict instanceof InvariantResult.Violated violation)) continue;

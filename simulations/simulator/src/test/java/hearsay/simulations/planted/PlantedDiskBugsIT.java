@@ -1,13 +1,12 @@
 package hearsay.simulations.planted;
-import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.scenario.RunPlan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.disk.Disk;
 import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.runner.SeedRuns;
+import hearsay.simulations.scenario.RunPlan;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.world.ProcessBehavior;
 import hearsay.tiers.ComputeOnly;
 import java.util.Map;

@@ -1,13 +1,12 @@
 package hearsay.simulations.planted;
-import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.scenario.RunPlan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.sentinel.rules.SentinelRules;
 import hearsay.simulations.check.InvariantResult;
+import hearsay.simulations.runner.SeedRuns;
+import hearsay.simulations.scenario.RunPlan;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.world.ProcessBehavior;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Randomized;

@@ -1,12 +1,11 @@
 package hearsay.simulations.planted;
-import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.scenario.RunPlan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.runner.SeedRuns;
+import hearsay.simulations.scenario.RunPlan;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.step.StepReport;
 import hearsay.simulations.world.ProcessBehavior;
 import hearsay.tiers.ComputeOnly;

@@ -1,15 +1,14 @@
 package hearsay.simulations.preload;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.binary.ServerProgram;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.Eventually;
 import hearsay.tiers.ExternalTools;
 import java.io.IOException;

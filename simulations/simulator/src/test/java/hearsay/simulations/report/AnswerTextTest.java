@@ -1,5 +1,4 @@
 package hearsay.simulations.report;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,11 +6,11 @@ import hearsay.simulations.console.Terminal;
 import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.runner.Sweep;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -107,9 +106,7 @@ class AnswerTextTest {
                         .map(variant ->
                                 new VariantResults(
                                         variant,
-                                        List.of(
-                                                SeedResult.of(
-                                                        SeedRuns.of(variant.scenario(), 1)))))
+                                        List.of(SeedResult.of(SeedRuns.of(variant.scenario(), 1)))))
                         .toList();
         return new SweepReport(new Results(points, true), (_, _) -> "", "").text(false).toString();
     }

@@ -1,5 +1,4 @@
 package hearsay.simulations.report;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,10 +6,10 @@ import hearsay.simulations.check.KeyLifetime;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.rerun.AdviceFixture;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ComputeOnly;
 import java.util.List;
 import java.util.TreeMap;
@@ -86,6 +85,7 @@ class FailureReportingIT {
     }
 
     private static RunResult run(String text) {
-        return SeedRuns.of(QuickScenario.read("about = test\n" + text, "test.conf", new TreeMap<>()), 1);
+        return SeedRuns.of(
+                QuickScenario.read("about = test\n" + text, "test.conf", new TreeMap<>()), 1);
     }
 }

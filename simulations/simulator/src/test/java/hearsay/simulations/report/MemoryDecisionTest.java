@@ -1,16 +1,15 @@
 package hearsay.simulations.report;
-import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.rerun.AdviceFixture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.rerun.AdviceFixture;
 import hearsay.simulations.runner.Results;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.runner.Variant;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.QuickScenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -75,7 +74,9 @@ class MemoryDecisionTest {
                 SCENARIO.formatted("${limit}")
                         + "parameters.limit = 110mb, fix { about = more memory, set.limit = 200mb }";
         var scenario = QuickScenario.read(text, "test.conf", new TreeMap<>());
-        assertThat(AdviceFixture.advice(SeedRuns.of(scenario, 1))).contains("A second run with more memory").doesNotContain("Assumed");
+        assertThat(AdviceFixture.advice(SeedRuns.of(scenario, 1)))
+                .contains("A second run with more memory")
+                .doesNotContain("Assumed");
     }
 
     @Test

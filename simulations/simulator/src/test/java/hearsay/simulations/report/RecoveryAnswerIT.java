@@ -1,5 +1,4 @@
 package hearsay.simulations.report;
-import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.rerun.AdviceFixture.advice;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,10 +13,10 @@ import hearsay.simulations.page.RunData;
 import hearsay.simulations.recovery.RecoverySummary;
 import hearsay.simulations.rerun.AdviceFixture;
 import hearsay.simulations.runner.Results;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ComputeOnly;
 import java.util.List;
 import java.util.TreeMap;
@@ -255,7 +254,8 @@ class RecoveryAnswerIT {
         var values = new TreeMap<String, String>();
         for (String setting : settings)
             values.put(setting.split("=", 2)[0], setting.split("=", 2)[1]);
-        return SeedRuns.of(QuickScenario.read(SCENARIO.formatted(workload, more), "test.conf", values), 1);
+        return SeedRuns.of(
+                QuickScenario.read(SCENARIO.formatted(workload, more), "test.conf", values), 1);
     }
 
     private static RunResult runStandalone(

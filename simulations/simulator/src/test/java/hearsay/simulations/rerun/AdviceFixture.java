@@ -1,8 +1,8 @@
 package hearsay.simulations.rerun;
-import hearsay.simulations.runner.SeedResult;
 
 import hearsay.simulations.answer.Answer;
 import hearsay.simulations.runner.Experiment;
+import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioFile;
@@ -40,14 +40,16 @@ public final class AdviceFixture {
     }
 
     /// Returns the answer with the finding of a scenario's own fix, which the caller has run.
-public static Answer withOwnFix(RunResult first, RunResult fixed) {
-var results = VariantResults.of(List.of(first));
-var runs = new Comparison(results, results.runs(), fixed.scenario(), List.of(SeedResult.of(fixed)));
-String sentence = OwnFix.plan(results).orElseThrow().judge().apply(runs).sentence();
-return Answer.of(first).withAdvice(List.of(sentence), List.of());
-}
+    public static Answer withOwnFix(RunResult first, RunResult fixed) {
+        var results = VariantResults.of(List.of(first));
+        var runs =
+                new Comparison(
+                        results, results.runs(), fixed.scenario(), List.of(SeedResult.of(fixed)));
+        String sentence = OwnFix.plan(results).orElseThrow().judge().apply(runs).sentence();
+        return Answer.of(first).withAdvice(List.of(sentence), List.of());
+    }
 
-static Answer answer(VariantResults first, OptionalInt budget) {
+    static Answer answer(VariantResults first, OptionalInt budget) {
         try {
             SecondRuns runs = rerunnerOf(first, budget).run(first);
             return runs.addTo(runs.applyTo(first).answer());

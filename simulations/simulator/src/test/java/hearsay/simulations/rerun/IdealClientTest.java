@@ -1,5 +1,4 @@
 package hearsay.simulations.rerun;
-import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.rerun.AdviceFixture.settled;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.simulations.answer.Answer;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.doubt.Doubt.Kind;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioFile;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.TreeMap;

@@ -1,10 +1,9 @@
 package hearsay.simulations.rerun;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.QuickScenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ComputeOnly;
 import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +33,7 @@ class OwnFixIT {
                                 .formatted(before, after),
                         "test.conf",
                         new TreeMap<>());
-        assertThat(AdviceFixture.advice(SeedRuns.of(scenario, 1))).contains("A second run with a budget (--set pods=" + after + ") " + effect);
+        assertThat(AdviceFixture.advice(SeedRuns.of(scenario, 1)))
+                .contains("A second run with a budget (--set pods=" + after + ") " + effect);
     }
 }

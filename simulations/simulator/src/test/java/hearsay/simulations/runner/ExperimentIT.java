@@ -6,7 +6,6 @@ import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ComputeOnly;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.report.AnswerText;
+import hearsay.simulations.runner.SeedRuns;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;

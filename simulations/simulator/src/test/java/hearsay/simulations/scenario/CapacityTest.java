@@ -1,5 +1,4 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.scenario.ScenarioFixture.answer;
 import static hearsay.simulations.scenario.ScenarioFixture.metric;
@@ -13,6 +12,7 @@ import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Settlement;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.testbed.RuntimeKind;
 import java.util.List;

@@ -1,5 +1,4 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.rerun.AdviceFixture.advice;
 import static hearsay.simulations.scenario.ScenarioFixture.answer;
@@ -13,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

@@ -1,9 +1,9 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.world.ProcessBehavior;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Soak;
@@ -39,7 +39,9 @@ class DeterminismIT {
     void history_is_the_same_through_akkas_mailbox_as_through_the_bypass(String name) {
         var scenario = ScenarioCatalogue.scenario(name);
         assertThat(
-                        SeedRuns.of(RunPlan.of(scenario, 1).with(ProcessBehavior.DEFAULT.withAkkaMailbox()))
+                        SeedRuns.of(
+                                        RunPlan.of(scenario, 1)
+                                                .with(ProcessBehavior.DEFAULT.withAkkaMailbox()))
                                 .hashText())
                 .isEqualTo(SeedRuns.of(scenario, 1).hashText());
     }

@@ -83,7 +83,10 @@ class DirectivesUnderSentinelsTest {
     }
 
     private static List<String> newMasters(String world) {
-        return ScenarioRun.start(RunPlan.of(scenario(world).with(List.<String>of()), 1), run -> { var running = run.takeOver();
+        return ScenarioRun.start(
+                        RunPlan.of(scenario(world).with(List.<String>of()), 1),
+                        run -> {
+                            var running = run.takeOver();
                             running.runFor(Duration.ofSeconds(15).toNanos());
                             return running.reached();
                         })

@@ -1,8 +1,8 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.tiers.ComputeOnly;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -47,8 +47,7 @@ class FailoverOnShutdownIT {
                 faults = [{ at = 1s, rolling-update = all nodes }]
                 """;
 
-        RunResult result =
-                SeedRuns.of(QuickScenario.read(text, "s.conf", new TreeMap<>()), seed);
+        RunResult result = SeedRuns.of(QuickScenario.read(text, "s.conf", new TreeMap<>()), seed);
 
         assertThat(result.eventLog().entries()).anyMatch(entry -> entry.is("forced-failover"));
         assertThat(result.eventLog().entries())

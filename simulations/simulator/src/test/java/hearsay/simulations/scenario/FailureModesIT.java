@@ -1,12 +1,12 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.rerun.AdviceFixture;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.report.AnswerText;
+import hearsay.simulations.rerun.AdviceFixture;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.tiers.ComputeOnly;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,7 +36,9 @@ class FailureModesIT {
         var scenario = ScenarioCatalogue.scenario(name);
 
         var failing = SeedRuns.of(scenario, 1);
-        assertThat(RunSummary.of(failing).alarms()).extracting(each -> each.getClass().getSimpleName()).contains(alarm);
+        assertThat(RunSummary.of(failing).alarms())
+                .extracting(each -> each.getClass().getSimpleName())
+                .contains(alarm);
         assertThat(ScenarioFixture.answer(failing)).contains(words);
 
         var fixed = SeedRuns.of(scenario.fix().orElseThrow().scenario(), 1);

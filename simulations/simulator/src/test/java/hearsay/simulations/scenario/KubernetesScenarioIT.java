@@ -1,10 +1,10 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.answer.RunSummary;
-import hearsay.simulations.answer.Alarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.simulations.answer.Alarm;
+import hearsay.simulations.answer.RunSummary;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class KubernetesScenarioIT {
 
     private static List<Class<?>> kinds(RunResult result) {
-return RunSummary.of(result).alarms().stream().<Class<?>>map(Alarm::getClass).toList();
+        return RunSummary.of(result).alarms().stream().<Class<?>>map(Alarm::getClass).toList();
     }
 
     @Test

@@ -8,7 +8,6 @@ import static hearsay.simulations.scenario.ScenarioFixture.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.answer.Answer;
-import hearsay.simulations.check.InvariantMonitor;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.RedisReply;
 import hearsay.simulations.recovery.Recovery;
@@ -41,7 +40,9 @@ class LibraryScenarioTest {
     private static Recovery.State recovery(String scenario) {
         return LongStream.rangeClosed(1, 5)
                 .mapToObj(seed ->
-                        ScenarioRun.start(RunPlan.of(ScenarioFixture.parse(scenario), seed), ScenarioRun::complete))
+                        ScenarioRun.start(
+                                RunPlan.of(ScenarioFixture.parse(scenario), seed),
+                                ScenarioRun::complete))
                 .map(withoutReruns -> withoutReruns.load().orElseThrow().summary().worst().state())
                 .filter(state -> state != Recovery.State.CANNOT_TELL)
                 .findFirst()

@@ -1,5 +1,4 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -15,6 +14,7 @@ import hearsay.simulations.check.MetricId;
 import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.report.ResultJson;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.List;
 import java.util.TreeMap;
@@ -164,8 +164,7 @@ class MemoryLimitTest {
                 workloads = [{ kind = registers, rate = 20, clients = 2, keys = 6, retry.attempts = 8 }]
                 faults = [{ at = 6s, crash = master, for = 6s }, { at = 2s, pause = master, for = 5s }]
                 """;
-        var result =
-                SeedRuns.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 130_292);
+        var result = SeedRuns.of(QuickScenario.read(text, "test.conf", new TreeMap<>()), 130_292);
 
         assertThat(result.memory().kills()).isNotEmpty();
         assertThat(result.verdicts()).noneMatch(InvariantResult::isFailure);

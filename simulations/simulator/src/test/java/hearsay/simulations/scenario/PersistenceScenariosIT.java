@@ -1,5 +1,4 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +6,7 @@ import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Randomized;
 import java.util.List;

@@ -1,6 +1,6 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
 
+import hearsay.simulations.runner.SeedRuns;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 

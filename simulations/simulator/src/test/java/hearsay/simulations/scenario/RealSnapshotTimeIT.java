@@ -1,11 +1,11 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.preload.PreloadedProgram;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import java.util.List;

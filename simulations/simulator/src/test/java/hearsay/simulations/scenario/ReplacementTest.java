@@ -1,5 +1,4 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.scenario.ScenarioFixture.parse;
 import static hearsay.simulations.scenario.ScenarioFixture.saveAndLoad;
@@ -7,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.runner.SeedRuns;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,11 +1,11 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.EventNames;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.tiers.Randomized;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;

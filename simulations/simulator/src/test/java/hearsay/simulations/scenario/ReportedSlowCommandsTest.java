@@ -1,11 +1,11 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.scenario.ScenarioFixture.failedInvariants;
 import static hearsay.simulations.scenario.ScenarioFixture.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.runner.SeedRuns;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.fault.TargetSelectorText;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.syntax.FaultFormatter;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.world.HeartbeatMode;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

@@ -1,13 +1,12 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.scenario.ScenarioRun.LoadOutcome;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.recovery.Backlog;
 import hearsay.simulations.recovery.Recovery;
 import hearsay.simulations.recovery.RecoverySummary;
-import hearsay.simulations.world.ProcessBehavior;
+import hearsay.simulations.runner.SeedRuns;
+import hearsay.simulations.scenario.ScenarioRun.LoadOutcome;
 import hearsay.tiers.Soak;
 import java.util.List;
 import java.util.Optional;
@@ -107,6 +106,7 @@ class ScaleAccuracyIT {
     }
 
     private static LoadOutcome run(ScaledScenario scenario) {
-        return ScenarioRun.start(RunPlan.of(scenario.written(), 1).withLoadOf(scenario), ScenarioRun::completeLoad);
+        return ScenarioRun.start(
+                RunPlan.of(scenario.written(), 1).withLoadOf(scenario), ScenarioRun::completeLoad);
     }
 }

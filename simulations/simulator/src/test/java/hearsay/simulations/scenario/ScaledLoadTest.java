@@ -1,6 +1,4 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.scenario.ScenarioRun.LoadOutcome;
 
 import static hearsay.simulations.scenario.ScenarioFixture.answer;
 import static hearsay.simulations.scenario.ScenarioFixture.parse;
@@ -17,6 +15,8 @@ import hearsay.simulations.recovery.Margin;
 import hearsay.simulations.recovery.Recovery;
 import hearsay.simulations.recovery.Recovery.State;
 import hearsay.simulations.recovery.RecoverySummary;
+import hearsay.simulations.runner.SeedRuns;
+import hearsay.simulations.scenario.ScenarioRun.LoadOutcome;
 import hearsay.simulations.workload.Workload;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +67,10 @@ class ScaledLoadTest {
     @Test
     void a_round_is_as_short_as_with_the_real_load() {
         long nanos =
-                ScenarioRun.start(RunPlan.of(parse(COARSE).with(List.<String>of()), 1), run -> { var world = run.takeOver();
+                ScenarioRun.start(
+                        RunPlan.of(parse(COARSE).with(List.<String>of()), 1),
+                        run -> {
+                            var world = run.takeOver();
                             world.runFor(3_000_000_000L);
                             return world.longestRoundNanos();
                         });

@@ -1,5 +1,4 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import hearsay.simulations.check.MetricId;
 import hearsay.simulations.console.Terminal;
 import hearsay.simulations.report.AnswerText;
 import hearsay.simulations.report.ViolationFormatter;
+import hearsay.simulations.runner.SeedRuns;
 import java.util.List;
 import java.util.TreeMap;
 

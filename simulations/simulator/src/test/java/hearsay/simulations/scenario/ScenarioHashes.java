@@ -1,6 +1,6 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
 
+import hearsay.simulations.runner.SeedRuns;
 import java.util.List;
 
 /// Runs scenarios of the catalogue and returns a line for each: `scenario seed hash`.

@@ -1,10 +1,10 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import hearsay.simulations.check.Metric;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Randomized;
 import hearsay.tiers.Soak;

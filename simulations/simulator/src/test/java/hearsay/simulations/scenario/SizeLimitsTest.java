@@ -1,10 +1,10 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.TreeMap;
 import java.util.stream.Collectors;

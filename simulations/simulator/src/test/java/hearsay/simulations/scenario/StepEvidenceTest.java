@@ -1,11 +1,11 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.List;
 import java.util.TreeMap;

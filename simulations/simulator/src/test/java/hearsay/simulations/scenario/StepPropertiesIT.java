@@ -1,8 +1,8 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.tiers.ComputeOnly;
 import java.util.List;
 import java.util.Set;
@@ -56,10 +56,7 @@ class StepPropertiesIT {
         private boolean passes(String step) {
             var scenario =
                     StepEvidenceTest.read("cluster", "{ %s }, { %s }".formatted(fault, step));
-            return SeedRuns.of(scenario.with(List.<String>of()), seed)
-                    .steps()
-                    .failure()
-                    .isEmpty();
+            return SeedRuns.of(scenario.with(List.<String>of()), seed).steps().failure().isEmpty();
         }
     }
 

@@ -1,11 +1,11 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.gossip.version.Release;
 import hearsay.simulations.answer.Verdict;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.status.Observer;
 import hearsay.simulations.step.KnownFailure;
 import hearsay.simulations.step.ReleaseRanges;
@@ -90,8 +90,10 @@ class StepsIT {
     @Test
     void failure_names_its_line_and_what_came_instead() {
         var run =
-                SeedRuns.of(read(
-                                "{ crash = 7000 }\n{ expect = auth-req, with { epoch = 99 }, within = 8s }"), 1);
+                SeedRuns.of(
+                        read(
+                                "{ crash = 7000 }\n{ expect = auth-req, with { epoch = 99 }, within = 8s }"),
+                        1);
 
         assertThat(run.steps().failure().orElseThrow().describe())
                 .contains("line 4: expect = auth-req", "auth-req from 7003 to 7001: epoch = 7");
@@ -113,8 +115,10 @@ class StepsIT {
     @Test
     void workloads_end_with_the_steps_and_are_read_back() {
         var run =
-                SeedRuns.of(read(
-                                "{ wait = 1s }, { crash = 7000 }, { expect = elected }, { wait = 2s }]\nworkloads = [{ kind = counters, rate = 50 }"), 1);
+                SeedRuns.of(
+                        read(
+                                "{ wait = 1s }, { crash = 7000 }, { expect = elected }, { wait = 2s }]\nworkloads = [{ kind = counters, rate = 50 }"),
+                        1);
 
         assertThat(Verdict.of(run).held()).containsKeys("steps", "acknowledged-writes");
         assertThat(Verdict.of(run).exitCode()).isZero();

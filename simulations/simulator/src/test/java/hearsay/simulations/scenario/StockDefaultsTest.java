@@ -1,10 +1,10 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.runner.SeedRuns;
 import java.time.Duration;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,10 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.protocol.Wiretap;
+import hearsay.simulations.runner.SeedRuns;
 import io.netty.channel.Channel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

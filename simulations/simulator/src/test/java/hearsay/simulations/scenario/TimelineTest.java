@@ -1,10 +1,10 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.answer.TimelineText;
-import hearsay.simulations.answer.StateText;
 
 import static hearsay.simulations.scenario.ScenarioFixture.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.answer.StateText;
+import hearsay.simulations.answer.TimelineText;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.eventlog.EventLogFormatter;
 import hearsay.simulations.eventlog.Excerpt;

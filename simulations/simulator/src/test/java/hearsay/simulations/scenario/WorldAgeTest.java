@@ -1,9 +1,9 @@
 package hearsay.simulations.scenario;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.world.WorldAge;
 import java.util.DoubleSummaryStatistics;
 import java.util.TreeMap;

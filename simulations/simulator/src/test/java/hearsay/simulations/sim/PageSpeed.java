@@ -1,5 +1,4 @@
 package hearsay.simulations.sim;
-import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.console.Table;
 import hearsay.simulations.helpers.Browser;
@@ -7,9 +6,9 @@ import hearsay.simulations.helpers.FrameCpuTime;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.page.SavedPage;
 import hearsay.simulations.report.CommandLineBuilder;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,5 +1,4 @@
 package hearsay.simulations.sim;
-import hearsay.simulations.runner.SeedRuns;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,12 +15,12 @@ import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.preload.PreloadedProgram;
 import hearsay.simulations.report.OutputDirectory;
 import hearsay.simulations.report.ViolationFormatter;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Soak;
@@ -188,7 +187,9 @@ class RealServersIT {
         var program = ServerOption.find(ExternalTools.requireServer(version).toString());
 
         assertAllHeld(
-                SeedRuns.of(RealServers.apply(ScenarioCatalogue.scenario(name), List.of(program)), seed));
+                SeedRuns.of(
+                        RealServers.apply(ScenarioCatalogue.scenario(name), List.of(program)),
+                        seed));
     }
 
     @Test
@@ -222,11 +223,15 @@ class RealServersIT {
         String cut = "{ at = 2s, power-cut = 7000, for = 1s }";
 
         RunResult always =
-                SeedRuns.of(on(
+                SeedRuns.of(
+                        on(
                                 ONE_NODE.formatted("appendonly = yes, appendfsync = always", cut),
-                                redis()), 1);
+                                redis()),
+                        1);
         RunResult never =
-                SeedRuns.of(on(ONE_NODE.formatted("appendonly = yes, appendfsync = no", cut), redis()), 1);
+                SeedRuns.of(
+                        on(ONE_NODE.formatted("appendonly = yes, appendfsync = no", cut), redis()),
+                        1);
 
         assertThat(MetricId.LOST_WRITES.find(always.metrics())).hasValue(0);
         assertThat(MetricId.LOST_WRITES.find(never.metrics()).orElseThrow()).isPositive();
@@ -235,11 +240,13 @@ class RealServersIT {
     @Test
     void server_that_answers_misconf_on_a_full_disk_is_still_observed() {
         RunResult result =
-                SeedRuns.of(on(
+                SeedRuns.of(
+                        on(
                                 ONE_NODE.formatted(
                                         "appendonly = yes",
                                         "{ at = 1s, full-disk = 7000, for = 2s }"),
-                                redis()), 1);
+                                redis()),
+                        1);
 
         assertAllHeld(result);
         assertThat(result.eventLog().serverLog("7000")).contains("No space left on device");
@@ -265,11 +272,13 @@ class RealServersIT {
     @Test
     void client_fault_hits_the_commands_of_a_real_server() {
         RunResult result =
-                SeedRuns.of(on(
+                SeedRuns.of(
+                        on(
                                 ONE_NODE.formatted(
                                         "",
                                         "{ at = 2s, error-reply = 7000, error = LOADING, times = 3 }"),
-                                redis()), 1);
+                                redis()),
+                        1);
 
         assertThat(MetricId.CLIENT_FAULT_HITS.find(result.metrics())).hasValue(3);
     }

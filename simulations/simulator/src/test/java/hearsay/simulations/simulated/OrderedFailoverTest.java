@@ -1,12 +1,11 @@
 package hearsay.simulations.simulated;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +32,9 @@ class OrderedFailoverTest {
     }
 
     private static RunResult run(String text) {
-        return SeedRuns.of(QuickScenario.read(
-                        "about = test, lasts = 8s\n" + text, "test.conf", new TreeMap<>()), 1);
+        return SeedRuns.of(
+                QuickScenario.read(
+                        "about = test, lasts = 8s\n" + text, "test.conf", new TreeMap<>()),
+                1);
     }
 }

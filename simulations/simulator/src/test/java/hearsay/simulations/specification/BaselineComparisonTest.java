@@ -1,11 +1,10 @@
 package hearsay.simulations.specification;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.binary.ServerException;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.QuickScenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,4 @@
 package hearsay.simulations.usercode;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,9 +7,9 @@ import hearsay.client.demonstration.Demonstration;
 import hearsay.client.demonstration.Promise;
 import hearsay.client.demonstration.Settings;
 import hearsay.client.demonstration.Worker;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.runtime.SimulationBlockedException;
 import hearsay.simulations.scenario.QuickScenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,11 +1,10 @@
 package hearsay.simulations.world;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.config.Directives;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.QuickScenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,10 @@
 package hearsay.simulations.world;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.answer.RunSummary;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.QuickScenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,8 +26,7 @@ class SentinelVersionFailoverTest {
                 """
                         .formatted(version);
         var run =
-                RunSummary.of(
-                        SeedRuns.of(QuickScenario.read(text, "it.conf", new TreeMap<>()), 1));
+                RunSummary.of(SeedRuns.of(QuickScenario.read(text, "it.conf", new TreeMap<>()), 1));
         assertThat(run.failoverMillis()).isPresent();
         assertThat(run.verdict().violated()).isEmpty();
     }

@@ -1,10 +1,9 @@
 package hearsay.simulations.world;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.QuickScenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.shard.LossCause;
 import java.util.TreeMap;
 import java.util.stream.LongStream;

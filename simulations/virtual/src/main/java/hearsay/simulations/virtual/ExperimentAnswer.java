@@ -1,7 +1,7 @@
 package hearsay.simulations.virtual;
-import hearsay.simulations.answer.TimelineText;
 
 import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.answer.TimelineText;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
@@ -222,8 +222,7 @@ record ExperimentAnswer(
 
     @Override
     public String timeline(long seed) {
-        return String.join(
-                "\n", TimelineText.of(point().variant().replay(seed)).format());
+        return String.join("\n", TimelineText.of(point().variant().replay(seed)).format());
     }
 
     @Override

@@ -1,5 +1,4 @@
 package hearsay.simulations.virtual;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,8 +17,8 @@ import hearsay.simulations.junit.Results;
 import hearsay.simulations.limit.Bound;
 import hearsay.simulations.limit.Judgement;
 import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.ScenarioFile;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.sim.ReplayCommand;
 import hearsay.simulations.sim.SimCommand;
 import hearsay.tiers.ComputeOnly;

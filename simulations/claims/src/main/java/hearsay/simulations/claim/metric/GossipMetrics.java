@@ -1,12 +1,12 @@
 package hearsay.simulations.claim.metric;
-import hearsay.simulations.timeline.StateKind;
-import hearsay.simulations.timeline.Span;
 
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.pattern.SessionLine;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.step.StepReport;
+import hearsay.simulations.timeline.Span;
+import hearsay.simulations.timeline.StateKind;
 import java.util.ArrayList;
 import java.util.List;
 

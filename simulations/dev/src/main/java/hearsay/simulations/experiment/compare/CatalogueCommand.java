@@ -1,5 +1,4 @@
 package hearsay.simulations.experiment.compare;
-import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.binary.ServerPlan;
@@ -12,13 +11,13 @@ import hearsay.simulations.run.option.ExperimentOptions;
 import hearsay.simulations.run.option.NumberOption;
 import hearsay.simulations.runner.LocalSeedRunner;
 import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.runner.Variant;
 import hearsay.simulations.scenario.RealServers;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFormatter;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.search.DrawnScenarios;
 import hearsay.simulations.sim.ServerOption;
 import hearsay.simulations.sim.TerminalRunner;

@@ -1,12 +1,12 @@
 package hearsay.simulations.experiment.compare;
-import hearsay.simulations.timeline.StateKind;
-import hearsay.simulations.timeline.Span;
 
 import hearsay.simulations.answer.Harm;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.timeline.Span;
+import hearsay.simulations.timeline.StateKind;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -22,7 +22,11 @@ record ComparedRun(SeedResult result, List<String> states) {
     /// The symptoms that a real server's log shows as reliably as the model's events.
     private static final Set<StateKind> REACHED =
             EnumSet.of(
-                    StateKind.SYNCING, StateKind.REFUSING, StateKind.SAVE_FAILING, StateKind.CONVICTS, StateKind.TILT);
+                    StateKind.SYNCING,
+                    StateKind.REFUSING,
+                    StateKind.SAVE_FAILING,
+                    StateKind.CONVICTS,
+                    StateKind.TILT);
 
     private static final Set<StateKind> LASTING =
             EnumSet.of(StateKind.DOWN, StateKind.LINK_DOWN, StateKind.REFUSING);

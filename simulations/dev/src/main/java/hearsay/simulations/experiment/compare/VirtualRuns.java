@@ -1,11 +1,10 @@
 package hearsay.simulations.experiment.compare;
-import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.process.ParallelTasks;
 import hearsay.simulations.runner.SeedRange;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

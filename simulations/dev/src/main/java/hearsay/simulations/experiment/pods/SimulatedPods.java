@@ -1,10 +1,10 @@
 package hearsay.simulations.experiment.pods;
-import hearsay.simulations.scenario.RunPlan;
 
 import hearsay.node.server.Conditions.Condition;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.experiment.pods.PodSpec.Feature;
 import hearsay.simulations.plain.ServerProcess;
+import hearsay.simulations.scenario.RunPlan;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.world.Host;
@@ -32,7 +32,15 @@ final class SimulatedPods {
     private SimulatedPods() {}
 
     static Timeline run(FailureMode mode, ServerVersion version, long seed) {
-        return ScenarioRun.start(RunPlan.of(ScenarioFile.read(scenario(mode, version), mode.name() + ".conf", new TreeMap<>()).with(List.<String>of()), seed), run -> observe(run.takeOver(), mode));
+        return ScenarioRun.start(
+                RunPlan.of(
+                        ScenarioFile.read(
+                                        scenario(mode, version),
+                                        mode.name() + ".conf",
+                                        new TreeMap<>())
+                                .with(List.<String>of()),
+                        seed),
+                run -> observe(run.takeOver(), mode));
     }
 
     private static Timeline observe(World world, FailureMode mode) {

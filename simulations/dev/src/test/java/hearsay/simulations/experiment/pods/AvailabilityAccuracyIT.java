@@ -1,12 +1,11 @@
 package hearsay.simulations.experiment.pods;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.ScenarioFile;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.Soak;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,10 +1,9 @@
 package hearsay.simulations.experiment.pods;
-import hearsay.simulations.scenario.RunPlan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.check.InvariantMonitor;
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.scenario.RunPlan;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;

@@ -1,10 +1,9 @@
 package hearsay.simulations.experiment.pods;
-import hearsay.simulations.scenario.RunPlan;
 
 import static hearsay.simulations.experiment.pods.OverloadSetting.FAULT_AT_SECOND;
 
-import hearsay.simulations.check.InvariantMonitor;
 import hearsay.simulations.recovery.Recovery;
+import hearsay.simulations.scenario.RunPlan;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import java.util.Locale;

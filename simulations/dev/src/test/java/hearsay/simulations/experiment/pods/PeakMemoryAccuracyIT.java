@@ -1,14 +1,13 @@
 package hearsay.simulations.experiment.pods;
-import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.experiment.pods.SyncSetting.MB;
 
 import hearsay.simulations.check.Evidence;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Readings;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioFile;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Soak;
 import java.nio.file.Files;
@@ -76,8 +75,7 @@ class PeakMemoryAccuracyIT {
                                 (long) (plain.size() / plain.loadSeconds()),
                                 (long) (plain.snapshotSeconds() + plain.loadSeconds() + 10));
         Path file = Files.writeString(directory.resolve("sync.conf"), text);
-        RunResult run =
-                SeedRuns.of(ScenarioFile.read(text, file.toString(), new TreeMap<>()), 1);
+        RunResult run = SeedRuns.of(ScenarioFile.read(text, file.toString(), new TreeMap<>()), 1);
         var comparison =
                 new PeakComparison(
                         data.toString(),

@@ -1,12 +1,11 @@
 package hearsay.simulations.experiment.pods;
-import hearsay.simulations.runner.SeedRuns;
 
 import static hearsay.simulations.experiment.pods.SyncSetting.MB;
 
 import hearsay.simulations.check.MetricId;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioFile;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.util.Locale;
 import java.util.TreeMap;
 

@@ -1,16 +1,15 @@
 package hearsay.simulations.deployment.input;
-import hearsay.simulations.runner.SeedRuns;
 
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.doubt.Doubts;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioFormatter;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.world.DataPlan;
 import hearsay.simulations.world.DataRates;
 import java.io.IOException;

@@ -1,5 +1,4 @@
 package hearsay.simulations.deployment.input;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import hearsay.gossip.member.Member;
 import hearsay.simulations.answer.Answer;
 import hearsay.simulations.fault.TargetSelector;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioFormatter;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.world.World;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,5 +1,4 @@
 package hearsay.simulations.review.output;
-import hearsay.simulations.runner.SeedRuns;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -13,8 +12,8 @@ import hearsay.simulations.review.verdict.Finding;
 import hearsay.simulations.review.verdict.Review;
 import hearsay.simulations.review.verdict.ReviewAnswer;
 import hearsay.simulations.review.verdict.Survey;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.ArrayList;
@@ -79,8 +78,7 @@ public final class ReviewPage {
         Integer cachedIndex = replayIndexes.get(scenario);
         if (cachedIndex != null) return cachedIndex;
         Scenario parsed = scenario.parse();
-        var data =
-                new RunData(SeedRuns.recorded(parsed, parsed.seed().orElseThrow()), command);
+        var data = new RunData(SeedRuns.recorded(parsed, parsed.seed().orElseThrow()), command);
         var html = new StringWriter();
         Page.write(data.title(), data.summary(), data.json(), false, html);
         replayIndexes.put(scenario, replays.size());

@@ -1,11 +1,10 @@
 package hearsay.simulations.review.trial;
-import hearsay.simulations.runner.SeedRuns;
 
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.review.analysis.Failure;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.ScenarioRun;
 import java.time.Duration;
 import java.util.List;
 
@@ -28,7 +27,8 @@ public record PartitionTrial(
                         1,
                         "{ kind = counters, rate = 200, clients = %s }".formatted(CLIENT_COUNT));
         RunResult result =
-                SeedRuns.of(scenario.parse().with(List.of(Invariants.ACKNOWLEDGED_WRITES.name())), 1);
+                SeedRuns.of(
+                        scenario.parse().with(List.of(Invariants.ACKNOWLEDGED_WRITES.name())), 1);
         return new PartitionTrial(
                 failure,
                 (int) MetricId.LOST_WRITES.require(result.metrics()),

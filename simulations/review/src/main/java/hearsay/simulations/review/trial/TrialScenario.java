@@ -1,9 +1,9 @@
 package hearsay.simulations.review.trial;
-import hearsay.simulations.scenario.RunPlan;
 
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.scenario.RealServers;
+import hearsay.simulations.scenario.RunPlan;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
@@ -28,7 +28,10 @@ public record TrialScenario(String name, String text, List<Optional<ServerProgra
     /// @throws ServerException if a real server crashes, even if the others make up for it
     public <T> T observe(Function<World, T> observer) {
         Scenario scenario = parse();
-        return ScenarioRun.start(RunPlan.of(scenario.with(List.<String>of()), scenario.seed().orElseThrow()), run -> { var world = run.takeOver();
+        return ScenarioRun.start(
+                RunPlan.of(scenario.with(List.<String>of()), scenario.seed().orElseThrow()),
+                run -> {
+                    var world = run.takeOver();
                     T result = observer.apply(world);
                     for (var entry : world.eventLog().entries())
                         if (entry.isServerCrash())

@@ -1,5 +1,4 @@
 package hearsay.simulations.review.oracle;
-import hearsay.simulations.runner.SeedRuns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,8 +26,8 @@ import hearsay.simulations.review.verdict.ReviewEffort;
 import hearsay.simulations.review.verdict.ReviewQuery;
 import hearsay.simulations.review.verdict.ReviewVerdict;
 import hearsay.simulations.review.verdict.Reviewer;
+import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Randomized;
 import java.time.Duration;
