@@ -1,4 +1,5 @@
 package hearsay.simulations.live;
+import hearsay.simulations.timeline.Timeline;
 
 import hearsay.gossip.model.Health;
 import hearsay.gossip.model.NodeId;
@@ -165,7 +166,11 @@ final class LiveCluster {
         return logs.unreadableLogs();
     }
 
-    /// Returns the updates that `data` has not sent yet, as one line.
+    synchronized Timeline timeline() {
+return Timeline.of(eventLog);
+}
+
+/// Returns the updates that `data` has not sent yet, as one line.
     synchronized JsonObject nextUpdate(LiveData data, LiveTraffic traffic) {
         return data.nextUpdate(
                 beliefs, eventLog, traffic.take(eventLog.names()), traffic::isSeen, elapsedNanos());

@@ -9,7 +9,6 @@ import akka.Done;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import com.typesafe.config.ConfigFactory;
 import hearsay.simulations.console.CommandFailedException;
-import hearsay.simulations.kubernetes.Probe;
 import hearsay.simulations.runner.Exploration;
 import hearsay.simulations.runner.LocalExplorer;
 import hearsay.simulations.runner.SeedRange;

@@ -160,8 +160,9 @@ public sealed interface State {
 
     // Faults and operators
     /// @param others the nodes from which a partition separates its targets; none for all the rest
-    record Impaired(String quote, List<String> targets, boolean isPartition, List<Integer> others)
-            implements Quoted {}
+    record Impaired(String quote, List<String> targets, Reach reach, List<Integer> others) implements Quoted {}
+
+enum Reach { CLIENTS, LINKS, PARTITION }
 
     record Healed(String quote) implements Quoted {}
 

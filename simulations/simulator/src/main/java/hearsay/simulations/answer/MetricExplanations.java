@@ -19,7 +19,7 @@ public final class MetricExplanations {
                             Invariants.LINEARIZABLE,
                             "Redis is linearizable only without faults"),
                     new Explanation(
-                            MetricId.violationsOf(Invariants.LINEARIZABLE),
+                            MetricId.violationsOf(Invariants.LINEARIZABLE.name()),
                             Invariants.LINEARIZABLE,
                             "this run had faults, which excuse them"),
                     new Explanation(

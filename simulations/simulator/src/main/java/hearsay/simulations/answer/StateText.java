@@ -30,7 +30,7 @@ public final class StateText {
                 : "";
     }
 
-    /// @param hasRemarks false to leave out errors and repetitions
+    /// @param hasRemarks false to leave out the error of a link
     public static String of(Line line, boolean hasRemarks) {
         String subject = subjectOf(NodeList.of(line.subjects()), line.clauses().getFirst().state());
         String predicates =
@@ -45,8 +45,7 @@ public final class StateText {
         String text =
                 predicate(clause.state(), NodeList.of(clause.peers()))
                         + clause.length().map(StateText::of).orElse("");
-        if (!hasRemarks) return text;
-        text += remark(clause.state());
+        if (hasRemarks) text += remark(clause.state());
         return clause.repetitions() == 1
                 ? text
                 : "%s (%s times until %s)"

@@ -347,7 +347,7 @@ public record Verdict(
     /// Reads a metric that counts the breaches of an invariant: 0 if it held, and 1 if it did not.
     Reading breaches(MetricId metric) {
         for (Invariant invariant : Invariants.all()) {
-            if (!metric.equals(MetricId.violationsOf(invariant))) continue;
+            if (!metric.equals(MetricId.violationsOf(invariant.name()))) continue;
             if (held.containsKey(invariant.name())) return Reading.exact(0);
             if (violated().contains(invariant.name())) return Reading.exact(1);
         }

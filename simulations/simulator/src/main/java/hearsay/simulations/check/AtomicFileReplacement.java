@@ -1,4 +1,5 @@
 package hearsay.simulations.check;
+import hearsay.simulations.serverlog.IncompatibleSnapshotMatcher;
 
 import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.simulations.eventlog.EventLogEntry;

@@ -18,7 +18,7 @@ public final class StandardMetrics {
     public static List<MetricId> all() {
         List<MetricId> all = new ArrayList<>(MetricId.constants());
         all.addAll(lossDetails());
-        Invariants.all().forEach(invariant -> all.add(MetricId.violationsOf(invariant)));
+        Invariants.all().forEach(invariant -> all.add(MetricId.violationsOf(invariant.name())));
         return all;
     }
 

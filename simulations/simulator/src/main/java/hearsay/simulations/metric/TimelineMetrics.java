@@ -111,8 +111,8 @@ public final class TimelineMetrics {
     private static boolean concerns(Span<?> span, Tenure tenure) {
         return switch (span.kind()) {
             case FULLY_SYNCED, PARTIALLY_SYNCED -> span.state().peer().equals(tenure.master());
-            case PAUSED, STALLED, FAULT -> true;
-            default -> false;
+            case PAUSED, STALLED -> true;
+default -> span.state() instanceof State.Impaired fault && fault.reach() != State.Reach.CLIENTS;
         };
     }
 

@@ -1,9 +1,10 @@
 package hearsay.simulations.museum;
+import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.simulations.scenario.RunPlan;
 
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.limit.Judgement;
-import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import java.time.Duration;
@@ -21,13 +22,16 @@ public record KnownBugComparison(KnownBug knownBug, RunResult before, RunResult 
     /// @param now the scenario under the new rule
     public static long findSeed(KnownBug knownBug, Scenario before, Scenario now) {
         for (long seed = 1; seed <= MAX_SEEDS; seed++) {
-            RunResult old = SeedRuns.of(before, seed);
+            RunResult old = run(before, seed);
             if (knownBug.symptom().judge(old) == Judgement.HOLDS
-                    && new KnownBugComparison(knownBug, old, SeedRuns.of(now, seed))
+                    && new KnownBugComparison(knownBug, old, run(now, seed))
                             .reproducesBug()) return seed;
         }
-        return 1;
-    }
+        return 1; }
+
+private static RunResult run(Scenario scenario, long seed) {
+return ScenarioRun.start(RunPlan.of(scenario, seed), ScenarioRun::complete);
+}
 
     /// Returns whether the bug appears only under the old rule, and no invariant is violated under
     /// the new one.

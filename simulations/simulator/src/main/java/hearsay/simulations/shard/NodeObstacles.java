@@ -107,7 +107,7 @@ final class NodeObstacles {
                 found.add(new Obstacle(LossCause.IMPAIRED, span.fromNanos(), Span.OPEN));
             if (span.state() instanceof State.Impaired fault && fault.targets().contains(node)) {
                 boolean isCutOff =
-                        fault.isPartition()
+                        fault.reach() == State.Reach.PARTITION
                                 && canBeDetected(
                                         fault.others(),
                                         other -> wasMaster.test(other, span.fromNanos()));
@@ -120,7 +120,7 @@ final class NodeObstacles {
     List<Obstacle> partitionsOfOthers(String node) {
         return timeline.all("", State.Impaired.class).stream()
                 .filter(span ->
-                        span.state().isPartition() && !span.state().targets().contains(node))
+                        span.state().reach() == State.Reach.PARTITION && !span.state().targets().contains(node))
                 .map(span -> new Obstacle(LossCause.IMPAIRED, span))
                 .toList();
     }

@@ -13,7 +13,6 @@ import hearsay.node.link.Link;
 import hearsay.node.link.LinkListener;
 import hearsay.node.link.Links;
 import hearsay.node.proxy.OldConnections;
-import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.network.NetworkEndpoint;
 import hearsay.simulations.network.TcpLink;
 import hearsay.simulations.testbed.ClientConnection;

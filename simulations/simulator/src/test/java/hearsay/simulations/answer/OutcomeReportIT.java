@@ -1,4 +1,5 @@
 package hearsay.simulations.answer;
+import java.util.OptionalLong;
 
 import static hearsay.simulations.rerun.AdviceFixture.advice;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -34,15 +35,14 @@ class OutcomeReportIT {
     private static final Scenario CLUSTER = ScenarioCatalogue.scenario("kill-master");
 
     private static final long SECOND_NANOS = 1_000_000_000;
-    private static final String CLIENTS_DESCRIPTION =
-            "10 clients, which send 500 requests per second and time out after 2.0 s";
+    
 
     private static RunSummary run(long seed, double outageSeconds, double lost) {
         return run(seed, outageSeconds, lost, Verdict.of(List.of(), List.of()), List.of());
     }
 
     private static RunSummary run(
-            long seed, double outageSeconds, double lost, Verdict verdict, List<String> alarms) {
+            long seed, double outageSeconds, double lost, Verdict verdict, List<Alarm> alarms) {
         return new RunSummary(
                 seed,
                 List.of(),
@@ -55,21 +55,14 @@ class OutcomeReportIT {
                                         (long) (outageSeconds * SECOND_NANOS),
                                         false,
                                         List.of(),
-                                        "the shard of slot 0")),
+                                        0)),
                 outageSeconds == 0 ? 3_000_000 : 0,
-                new FailedOperations(40_000, new TreeMap<>()),
-                List.of(),
-                outageSeconds == 0
+                new FailedOperations(40_000, new TreeMap<>()), new ConnectionFindings(0, List.of(), OptionalLong.empty(), Optional.empty(), 0, Optional.empty()), outageSeconds == 0
                         ? OptionalDouble.empty()
                         : OptionalDouble.of(outageSeconds * 1000 - 200),
                 OptionalDouble.of(40_000),
                 OptionalDouble.of(lost),
-                CLIENTS_DESCRIPTION,
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                false,
-                List.of(),
+                OptionalDouble.empty(), Optional.empty(), Optional.empty(), List.of(), false,
                 verdict,
                 alarms,
                 false,
@@ -77,7 +70,7 @@ class OutcomeReportIT {
                 MemoryFindings.NONE,
                 Optional.empty(),
                 List.of(),
-                new Course("", "", TimelineText.NONE),
+                new Course(0, Optional.empty(), Optional.empty(), new Course.Counts(0, 0, 0), TimelineText.NONE),
                 List.of(),
                 Optional.empty());
     }
@@ -446,11 +439,11 @@ class OutcomeReportIT {
 
     @Test
     void harm_of_an_undecided_run_is_not_denied() {
-        var harmed = run(2, 0, 5, withMissingFault(), List.of("7003 loops."));
+        var harmed = run(2, 0, 5, withMissingFault(), List.of(new Alarm.EmptiedShards(1)));
 
         assertThat(describe(List.of(run(1, 0, 0), harmed)))
                 .contains(
-                        "1 of 2 runs went wrong. With seed 2: 7003 loops.",
+                        "1 of 2 runs went wrong. With seed 2: One shard has lost all its declared data.",
                         "In 1 of 2 runs acknowledged writes were lost: at worst 5 of 40,000 acknowledged writes, with seed 2.");
         assertThat(describe(List.of(run(1, 0, 0, withMissingFault(), List.of())))).isEmpty();
     }

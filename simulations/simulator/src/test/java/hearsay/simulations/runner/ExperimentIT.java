@@ -1,4 +1,5 @@
 package hearsay.simulations.runner;
+import hearsay.tiers.StoredData;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -91,7 +92,14 @@ class ExperimentIT {
     }
 
     @Test
-    void altered_line_is_run_again() throws Exception {
+void runs_of_another_build_are_not_blamed_on_the_scenario() throws Exception {
+StoredData.copy("sweeps/428715858/seeds/" + RunJournal.FILE, directory.resolve(RunJournal.FILE));
+experiment(CALM, List.of(), true).run();
+
+assertThat(messages).singleElement().asString().contains("another build");
+}
+
+@Test void altered_line_is_run_again() throws Exception {
         experiment(CALM, List.of(), true).run();
         Path journal = directory.resolve(RunJournal.FILE);
         Files.writeString(

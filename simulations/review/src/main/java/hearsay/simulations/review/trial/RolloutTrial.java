@@ -1,4 +1,6 @@
 package hearsay.simulations.review.trial;
+import hearsay.simulations.timeline.Timeline;
+import hearsay.simulations.timeline.State;
 
 import hearsay.simulations.world.World;
 import java.time.Duration;
@@ -67,8 +69,7 @@ public record RolloutTrial(
             if (millis % LOG_CHECK_MILLIS == 0
                     && availability.isWritable()
                     && availability.allReplicasAreConnected()
-                    && Rollout.of(world.eventLog().entries()).stream()
-                            .anyMatch(rollout -> rollout.endNanos().isPresent()))
+                    && !Timeline.of(world.eventLog()).all(State.RolloutComplete.class).isEmpty())
                 return new Observation(true, millis, outageMillis, longestMillis, losesData);
         }
         return new Observation(false, timeLimit.toMillis(), outageMillis, longestMillis, losesData);
