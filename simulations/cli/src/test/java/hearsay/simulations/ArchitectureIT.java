@@ -1,8 +1,4 @@
 package hearsay.simulations;
-import hearsay.simulations.answer.StateText;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.EventLog;
-import hearsay.simulations.timeline.State;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
@@ -25,10 +21,13 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import hearsay.client.connection.NettyLoop;
 import hearsay.node.fault.ClientFaults;
 import hearsay.node.host.HostedPrimary;
+import hearsay.simulations.answer.StateText;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.RequestFailure;
+import hearsay.simulations.eventlog.EventLog;
+import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.group.Backend;
 import hearsay.simulations.group.Group;
 import hearsay.simulations.hosting.NodeGroup;
@@ -40,6 +39,7 @@ import hearsay.simulations.testbed.Network;
 import hearsay.simulations.testbed.Processes;
 import hearsay.simulations.testbed.ScenarioTestbed;
 import hearsay.simulations.testbed.Testbed;
+import hearsay.simulations.timeline.State;
 import hearsay.simulations.world.Host;
 import hearsay.tiers.ComputeOnly;
 import java.time.Instant;
@@ -573,21 +573,45 @@ class ArchitectureIT {
     }
 
     /// Invariants keep reading raw events, so that they remain an independent check.
-@Test
-void answers_and_metrics_read_the_timeline_instead_of_the_event_log() {
-noClasses().that().resideInAnyPackage("hearsay.simulations.answer..", "hearsay.simulations.metric..", "hearsay.simulations.shard..", "hearsay.simulations.recovery..", "hearsay.simulations.limit..", "hearsay.simulations.rerun..")
-.should().dependOnClassesThat().belongToAnyOf(EventLogEntry.class).orShould().callMethod(EventLog.class, "entries").check(PRODUCTION_CLASSES);
-}
+    @Test
+    void answers_and_metrics_read_the_timeline_instead_of_the_event_log() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(
+                        "hearsay.simulations.answer..",
+                        "hearsay.simulations.metric..",
+                        "hearsay.simulations.shard..",
+                        "hearsay.simulations.recovery..",
+                        "hearsay.simulations.limit..",
+                        "hearsay.simulations.rerun..")
+                .should()
+                .dependOnClassesThat()
+                .belongToAnyOf(EventLogEntry.class)
+                .orShould()
+                .callMethod(EventLog.class, "entries")
+                .check(PRODUCTION_CLASSES);
+    }
 
-/// So rewording a sentence cannot change a metric, a verdict or the choice of lines.
-@Test
-void only_printing_reads_the_words_for_a_state() {
-noClasses().that(isPartOf("observer", "simulator")).and().haveNameNotMatching(".*\\.(StateText|TimelineText|Line|Course|MissedFailover|PeriodRows|ResultJson)")
-.should().accessTargetWhere(DescribedPredicate.describe("words a state", access -> isAccessTo(access, StateText.class, ".*") || isAccessTo(access, State.Quoted.class, "quote")))
-.check(PRODUCTION_CLASSES);
-}
+    /// So rewording a sentence cannot change a metric, a verdict or the choice of lines.
+    @Test
+    void only_printing_reads_the_words_for_a_state() {
+        noClasses()
+                .that(isPartOf("observer", "simulator"))
+                .and()
+                .haveNameNotMatching(
+                        ".*\\.(StateText|TimelineText|Line|Course|MissedFailover|PeriodRows|ResultJson)")
+                .should()
+                .accessTargetWhere(
+                        DescribedPredicate.describe(
+                                "words a state",
+                                access ->
+                                        isAccessTo(access, StateText.class, ".*")
+                                                || isAccessTo(access, State.Quoted.class, "quote")))
+                .check(PRODUCTION_CLASSES);
+    }
 
-@Test void no_metric_reads_the_message_of_a_failed_request() {
+    @Test
+    void no_metric_reads_the_message_of_a_failed_request() {
         noClasses()
                 .that()
                 .resideInAnyPackage(

@@ -1,5 +1,4 @@
 package hearsay.simulations.live;
-import hearsay.simulations.timeline.Timeline;
 
 import hearsay.gossip.model.Health;
 import hearsay.gossip.model.NodeId;
@@ -26,6 +25,7 @@ import hearsay.simulations.process.PrimaryProcess;
 import hearsay.simulations.process.StateFile;
 import hearsay.simulations.reshard.ClusterNodesLine;
 import hearsay.simulations.testbed.Fact;
+import hearsay.simulations.timeline.Timeline;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -167,10 +167,10 @@ final class LiveCluster {
     }
 
     synchronized Timeline timeline() {
-return Timeline.of(eventLog);
-}
+        return Timeline.of(eventLog);
+    }
 
-/// Returns the updates that `data` has not sent yet, as one line.
+    /// Returns the updates that `data` has not sent yet, as one line.
     synchronized JsonObject nextUpdate(LiveData data, LiveTraffic traffic) {
         return data.nextUpdate(
                 beliefs, eventLog, traffic.take(eventLog.names()), traffic::isSeen, elapsedNanos());

@@ -10,10 +10,4 @@ public record DeliveredMessage(
         if (receivedNanos < sentNanos)
             throw new IllegalArgumentException("received before it was sent");
     }
-
-    /// Converts the recorded messages that were delivered.
-
-    /// Infers votes and FAIL messages from the log entries, for runs in which the bus was not
-    /// recorded.
-
 }

@@ -49,7 +49,6 @@ public record WorldEvent(String type, String text, List<Detail> details, Fact fa
     /// The operator has started, retried or finished an atomic slot migration.
     public static final String OPERATOR = "operator";
 
-    public static final String FAILED_OPERATION = "failed-operation";
     public static final String LOST_WRITE = "lost-write";
 
     /// Events of a worker, a client process that runs user code: its own records and the faults

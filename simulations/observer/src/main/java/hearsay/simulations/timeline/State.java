@@ -160,9 +160,14 @@ public sealed interface State {
 
     // Faults and operators
     /// @param others the nodes from which a partition separates its targets; none for all the rest
-    record Impaired(String quote, List<String> targets, Reach reach, List<Integer> others) implements Quoted {}
+    record Impaired(String quote, List<String> targets, Reach reach, List<Integer> others)
+            implements Quoted {}
 
-enum Reach { CLIENTS, LINKS, PARTITION }
+    enum Reach {
+        CLIENTS,
+        LINKS,
+        PARTITION
+    }
 
     record Healed(String quote) implements Quoted {}
 

@@ -222,8 +222,17 @@ final class StateReader {
             case Fact fact
                     when entry.is(WorldEvent.PARTITION) || endingFaults.contains(entry.text()) -> {
                 List<Integer> others = fact instanceof Fact.LinksCut cut ? cut.others() : List.of();
-                State.Reach reach = entry.has(WorldEvent.CLIENTS_ONLY, true) ? State.Reach.CLIENTS : entry.is(WorldEvent.PARTITION) ? State.Reach.PARTITION : State.Reach.LINKS;
-states.enter(nanos, subject, entry.text(), new State.Impaired(quote, nodesIn(entry), reach, others));
+                State.Reach reach =
+                        entry.has(WorldEvent.CLIENTS_ONLY, true)
+                                ? State.Reach.CLIENTS
+                                : entry.is(WorldEvent.PARTITION)
+                                        ? State.Reach.PARTITION
+                                        : State.Reach.LINKS;
+                states.enter(
+                        nanos,
+                        subject,
+                        entry.text(),
+                        new State.Impaired(quote, nodesIn(entry), reach, others));
             }
             default -> {
                 var exchange = entry.detail(FaultEvent.REPLY, FaultEvent.Exchange.class);

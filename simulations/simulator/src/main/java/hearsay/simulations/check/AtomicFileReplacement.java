@@ -1,10 +1,10 @@
 package hearsay.simulations.check;
-import hearsay.simulations.serverlog.IncompatibleSnapshotMatcher;
 
 import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.MemberEvent;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.serverlog.IncompatibleSnapshotMatcher;
 import hearsay.simulations.serverlog.ServerEvent;
 import hearsay.simulations.testbed.Fact;
 import java.util.HashSet;

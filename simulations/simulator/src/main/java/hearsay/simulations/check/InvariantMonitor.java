@@ -185,7 +185,8 @@ public final class InvariantMonitor implements RunMonitor {
                     check.invariant().severity() == Severity.VIOLATION_WHILE_CALM
                             && !incidents.isEmpty();
             if (check.isViolated() && isExcused) {
-                metrics.add(MetricId.violationsOf(check.invariant().name()).of(check.violationCount()));
+                metrics.add(
+                        MetricId.violationsOf(check.invariant().name()).of(check.violationCount()));
                 verdicts.add(new InvariantResult.NotExercised(check.invariant()));
             } else verdicts.add(recovery.judge(check.verdict()));
         }

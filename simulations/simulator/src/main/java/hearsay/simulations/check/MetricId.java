@@ -163,7 +163,8 @@ public record MetricId(String name, Unit unit, Direction worse, Evidence needs) 
     }
 
     /// Returns the ID of the metric that counts violations of an invariant.
-    public static MetricId violationsOf(String invariant) { return count("breaches of " + invariant);
+    public static MetricId violationsOf(String invariant) {
+        return count("breaches of " + invariant);
     }
 
     /// Returns the ID of the metric that counts the entries that workers recorded with a label.

@@ -53,7 +53,9 @@ public final class PlatformMetrics {
                 unready.stream()
                         .mapToLong(span ->
                                 unready.stream()
-                                        .filter(other -> other.isActiveAt(span.fromNanos()) || other.fromNanos() == span.fromNanos())
+                                        .filter(other ->
+                                                other.isActiveAt(span.fromNanos())
+                                                        || other.fromNanos() == span.fromNanos())
                                         .count())
                         .max()
                         .orElse(0);

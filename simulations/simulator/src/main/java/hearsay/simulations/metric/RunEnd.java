@@ -2,7 +2,6 @@ package hearsay.simulations.metric;
 
 import hearsay.simulations.timeline.State;
 import hearsay.simulations.timeline.Timeline;
-import java.util.stream.Stream;
 
 /// The two moments that can cut a duration short.
 ///
@@ -13,9 +12,12 @@ record RunEnd(long healedNanos, boolean hasLiftedFault, long nanos) {
 
     static RunEnd of(Timeline timeline, long healedNanos, long nanos) {
         boolean hasLiftedFault =
-                Stream.of(State.Healed.class, State.Resumed.class)
-                        .flatMap(type -> timeline.all(type).stream())
-                        .anyMatch(span -> span.fromNanos() == healedNanos);
+                timeline.all(State.Resumed.class).stream()
+                                .anyMatch(span -> span.fromNanos() == healedNanos)
+                        || timeline.all(State.Impaired.class).stream()
+                                .anyMatch(span ->
+                                        span.untilNanos() == healedNanos
+                                                && span.state().reach() != State.Reach.CLIENTS);
         return new RunEnd(healedNanos, hasLiftedFault, nanos);
     }
 

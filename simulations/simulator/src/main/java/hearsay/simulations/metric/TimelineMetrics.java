@@ -112,7 +112,9 @@ public final class TimelineMetrics {
         return switch (span.kind()) {
             case FULLY_SYNCED, PARTIALLY_SYNCED -> span.state().peer().equals(tenure.master());
             case PAUSED, STALLED -> true;
-default -> span.state() instanceof State.Impaired fault && fault.reach() != State.Reach.CLIENTS;
+            default ->
+                    span.state() instanceof State.Impaired fault
+                            && fault.reach() != State.Reach.CLIENTS;
         };
     }
 

@@ -1,12 +1,12 @@
 package hearsay.simulations.museum;
-import hearsay.simulations.scenario.ScenarioRun;
-import hearsay.simulations.scenario.RunPlan;
 
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.limit.Judgement;
+import hearsay.simulations.scenario.RunPlan;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.scenario.ScenarioRun;
 import java.time.Duration;
 import java.util.List;
 
@@ -24,14 +24,15 @@ public record KnownBugComparison(KnownBug knownBug, RunResult before, RunResult 
         for (long seed = 1; seed <= MAX_SEEDS; seed++) {
             RunResult old = run(before, seed);
             if (knownBug.symptom().judge(old) == Judgement.HOLDS
-                    && new KnownBugComparison(knownBug, old, run(now, seed))
-                            .reproducesBug()) return seed;
+                    && new KnownBugComparison(knownBug, old, run(now, seed)).reproducesBug())
+                return seed;
         }
-        return 1; }
+        return 1;
+    }
 
-private static RunResult run(Scenario scenario, long seed) {
-return ScenarioRun.start(RunPlan.of(scenario, seed), ScenarioRun::complete);
-}
+    private static RunResult run(Scenario scenario, long seed) {
+        return ScenarioRun.start(RunPlan.of(scenario, seed), ScenarioRun::complete);
+    }
 
     /// Returns whether the bug appears only under the old rule, and no invariant is violated under
     /// the new one.

@@ -6,7 +6,6 @@ import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.Excerpt;
 import hearsay.simulations.eventlog.NodeNames;
 import hearsay.simulations.eventlog.ScenarioClock;
-import hearsay.simulations.eventlog.WorldEvent;
 import hearsay.simulations.testbed.Fact;
 import hearsay.simulations.trace.JsonLinesWriter;
 import java.util.ArrayList;
@@ -28,7 +27,7 @@ final class EventLogRows {
     List<?> nextRows(List<EventLogEntry> eventLog, NodeNames names) {
         List<List<?>> rows = new ArrayList<>();
         for (EventLogEntry entry : eventLog.subList(entriesWritten, eventLog.size())) {
-            if (Excerpt.isNoise(entry) || entry.is(WorldEvent.FAILED_OPERATION)) continue;
+            if (Excerpt.isNoise(entry)) continue;
             rows.add(
                     List.of(
                             time(clock, entry.nanos()),

@@ -120,7 +120,8 @@ final class NodeObstacles {
     List<Obstacle> partitionsOfOthers(String node) {
         return timeline.all("", State.Impaired.class).stream()
                 .filter(span ->
-                        span.state().reach() == State.Reach.PARTITION && !span.state().targets().contains(node))
+                        span.state().reach() == State.Reach.PARTITION
+                                && !span.state().targets().contains(node))
                 .map(span -> new Obstacle(LossCause.IMPAIRED, span))
                 .toList();
     }

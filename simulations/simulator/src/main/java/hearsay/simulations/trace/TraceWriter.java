@@ -7,7 +7,7 @@ import hearsay.simulations.eventlog.EventLogEntry;
 import hearsay.simulations.eventlog.Excerpt;
 import hearsay.simulations.eventlog.NodeNames;
 import hearsay.simulations.eventlog.ScenarioClock;
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.timeline.Timeline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -55,20 +55,6 @@ public final class TraceWriter {
     private record End(
             int track, long nanos, DeliveredMessage message, int messageIndex, boolean isStart) {}
 
-    /// Writes the trace, taking the failed operations from the log entries.
-    public void write(
-            List<EventLogEntry> entries,
-            List<DeliveredMessage> messages,
-            long untilNanos,
-            Writer out) {
-        long[] failureTimes =
-                entries.stream()
-                        .filter(entry -> entry.is(WorldEvent.FAILED_OPERATION))
-                        .mapToLong(EventLogEntry::nanos)
-                        .toArray();
-        write(entries, messages, failureTimes, untilNanos, out);
-    }
-
     /// Writes the trace and flushes `out`, leaving it open.
     ///
     /// @param entries all entries, including those that are not drawn
@@ -82,12 +68,14 @@ public final class TraceWriter {
             Writer out) {
         Map<String, Integer> tracks = assignTracks(entries, messages);
         List<JsonObject> events = trackNameEvents(tracks, !messages.isEmpty());
-        for (Slice slice : NodeTrack.buildSlices(entries, tracks, untilNanos))
-            if (clock.nanos(slice.toNanos()) > 0) events.add(event(slice));
+        var timeline = Timeline.of(entries, new NodeNames());
+        for (var track : tracks.entrySet())
+            if (!track.getKey().equals(EventLogEntry.WORLD))
+                for (Slice slice :
+                        NodeTrack.slicesOf(timeline, track.getKey(), track.getValue(), untilNanos))
+                    if (clock.nanos(slice.toNanos()) > 0) events.add(event(slice));
         for (EventLogEntry entry : entries)
-            if (clock.nanos(entry.nanos()) >= 0
-                    && !Excerpt.isNoise(entry)
-                    && !entry.is(WorldEvent.FAILED_OPERATION))
+            if (clock.nanos(entry.nanos()) >= 0 && !Excerpt.isNoise(entry))
                 events.add(instant(entry, track(tracks, entry.source())));
         addFlowEvents(messages, tracks, events);
         addFailures(failureTimes, events);
@@ -105,8 +93,7 @@ public final class TraceWriter {
             List<EventLogEntry> entries, List<DeliveredMessage> messages) {
         List<String> sources = new ArrayList<>();
         for (EventLogEntry entry : entries)
-            if (!entry.is(WorldEvent.FAILED_OPERATION) && !sources.contains(entry.source()))
-                sources.add(entry.source());
+            if (!sources.contains(entry.source())) sources.add(entry.source());
         for (DeliveredMessage message : messages) {
             if (!sources.contains(message.from())) sources.add(message.from());
             if (!sources.contains(message.to())) sources.add(message.to());

@@ -170,13 +170,6 @@ public record Workload(
         return last.compareTo(start) > 0 ? last : start;
     }
 
-    /// Returns the rate at a time relative to the start of the scenario.
-    public double rateAt(Duration time) {
-        for (var change : rateChanges.reversed())
-            if (change.at().compareTo(time) <= 0) return change.rate();
-        return rate;
-    }
-
     /// Returns whether the workload models overload, so that the client library must not hold back
     /// any of its requests.
     boolean isUnthrottled() {

@@ -1,5 +1,4 @@
 package hearsay.simulations.answer;
-import java.util.OptionalLong;
 
 import static hearsay.simulations.rerun.AdviceFixture.advice;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,6 @@ class OutcomeReportIT {
     private static final Scenario CLUSTER = ScenarioCatalogue.scenario("kill-master");
 
     private static final long SECOND_NANOS = 1_000_000_000;
-    
 
     private static RunSummary run(long seed, double outageSeconds, double lost) {
         return run(seed, outageSeconds, lost, Verdict.of(List.of(), List.of()), List.of());
@@ -57,12 +56,19 @@ class OutcomeReportIT {
                                         List.of(),
                                         0)),
                 outageSeconds == 0 ? 3_000_000 : 0,
-                new FailedOperations(40_000, new TreeMap<>()), new ConnectionFindings(0, List.of(), OptionalLong.empty(), Optional.empty(), 0, Optional.empty()), outageSeconds == 0
+                new FailedOperations(40_000, new TreeMap<>()),
+                new ConnectionFindings(
+                        0, List.of(), OptionalLong.empty(), Optional.empty(), 0, Optional.empty()),
+                outageSeconds == 0
                         ? OptionalDouble.empty()
                         : OptionalDouble.of(outageSeconds * 1000 - 200),
                 OptionalDouble.of(40_000),
                 OptionalDouble.of(lost),
-                OptionalDouble.empty(), Optional.empty(), Optional.empty(), List.of(), false,
+                OptionalDouble.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                false,
                 verdict,
                 alarms,
                 false,
@@ -70,7 +76,12 @@ class OutcomeReportIT {
                 MemoryFindings.NONE,
                 Optional.empty(),
                 List.of(),
-                new Course(0, Optional.empty(), Optional.empty(), new Course.Counts(0, 0, 0), TimelineText.NONE),
+                new Course(
+                        0,
+                        Optional.empty(),
+                        Optional.empty(),
+                        new Course.Counts(0, 0, 0),
+                        TimelineText.NONE),
                 List.of(),
                 Optional.empty());
     }

@@ -1,5 +1,4 @@
 package hearsay.simulations.runner;
-import hearsay.tiers.StoredData;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.tiers.ComputeOnly;
+import hearsay.tiers.StoredData;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -92,14 +92,16 @@ class ExperimentIT {
     }
 
     @Test
-void runs_of_another_build_are_not_blamed_on_the_scenario() throws Exception {
-StoredData.copy("sweeps/428715858/seeds/" + RunJournal.FILE, directory.resolve(RunJournal.FILE));
-experiment(CALM, List.of(), true).run();
+    void runs_of_another_build_are_not_blamed_on_the_scenario() throws Exception {
+        StoredData.copy(
+                "sweeps/428715858/seeds/" + RunJournal.FILE, directory.resolve(RunJournal.FILE));
+        experiment(CALM, List.of(), true).run();
 
-assertThat(messages).singleElement().asString().contains("another build");
-}
+        assertThat(messages).singleElement().asString().contains("another build");
+    }
 
-@Test void altered_line_is_run_again() throws Exception {
+    @Test
+    void altered_line_is_run_again() throws Exception {
         experiment(CALM, List.of(), true).run();
         Path journal = directory.resolve(RunJournal.FILE);
         Files.writeString(

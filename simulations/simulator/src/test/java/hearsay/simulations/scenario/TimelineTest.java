@@ -1,6 +1,4 @@
 package hearsay.simulations.scenario;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
 
 import static hearsay.simulations.scenario.ScenarioFixture.metric;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +9,8 @@ import hearsay.simulations.check.MetricId;
 import hearsay.simulations.eventlog.EventLogFormatter;
 import hearsay.simulations.eventlog.Excerpt;
 import hearsay.simulations.report.AnswerText;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -306,33 +306,54 @@ class TimelineTest {
     }
 
     @Test
-void missed_failover_names_its_master_beside_a_failover_of_another() {
-assertThat(screenOf("lasts = 20s, workloads = [{ kind = counters, rate = 10 }], faults = [{ at = 1s, crash = 7000 }, { at = 2s, crash = 7001, for = 8s }]"))
-.contains("7003 replaced 7000", "No replica takes over from 7001: 2 of 3 masters were down");
-}
+    void missed_failover_names_its_master_beside_a_failover_of_another() {
+        assertThat(
+                        screenOf(
+                                "lasts = 20s, workloads = [{ kind = counters, rate = 10 }], faults = [{ at = 1s, crash = 7000 }, { at = 2s, crash = 7001, for = 8s }]"))
+                .contains(
+                        "7003 replaced 7000",
+                        "No replica takes over from 7001: 2 of 3 masters were down");
+    }
 
-@Test
-void endless_outage_is_not_blamed_on_a_master_that_has_returned() {
-assertThat(screenOf("lasts = 50s, workloads = [{ kind = counters, rate = 10 }], faults = [{ at = 1s, crash = 7000, for = 40s }, { at = 2s, crash = 7001 }]"))
-.contains("No replica takes over from 7001: the data of 7004 is too old");
-}
+    @Test
+    void endless_outage_is_not_blamed_on_a_master_that_has_returned() {
+        assertThat(
+                        screenOf(
+                                "lasts = 50s, workloads = [{ kind = counters, rate = 10 }], faults = [{ at = 1s, crash = 7000, for = 40s }, { at = 2s, crash = 7001 }]"))
+                .contains("No replica takes over from 7001: the data of 7004 is too old");
+    }
 
-@Test
-void short_timeline_keeps_the_first_promotion_among_many_faults() {
-String commands = IntStream.of(1, 2, 3, 4, 14, 15, 16, 17).mapToObj(second -> "{ at = %ss, send = 7001, command = \"ECHO %s\" }".formatted(second, second)).collect(Collectors.joining(", "));
-var result = ScenarioFixture.run("lasts = 19s, faults = [{ at = 5s, crash = 7000 }, " + commands + "]");
+    @Test
+    void short_timeline_keeps_the_first_promotion_among_many_faults() {
+        String commands =
+                IntStream.of(1, 2, 3, 4, 14, 15, 16, 17)
+                        .mapToObj(second ->
+                                "{ at = %ss, send = 7001, command = \"ECHO %s\" }"
+                                        .formatted(second, second))
+                        .collect(Collectors.joining(", "));
+        var result =
+                ScenarioFixture.run(
+                        "lasts = 19s, faults = [{ at = 5s, crash = 7000 }, " + commands + "]");
 
-assertThat(String.join("\n", TimelineText.of(result).shortened(5, _ -> 1).format())).contains("7000 crashed", "7003 replaced 7000");
-}
+        assertThat(String.join("\n", TimelineText.of(result).shortened(5, _ -> 1).format()))
+                .contains("7000 crashed", "7003 replaced 7000");
+    }
 
-@Test
-void outage_has_one_length_and_a_loss_is_stated_once() {
-String screen = screenOf("lasts = 9s, workloads = [{ kind = counters, rate = 100 }], faults = [{ at = 2s, crash = 7000, for = 1s }]");
+    @Test
+    void outage_has_one_length_and_a_loss_is_stated_once() {
+        String screen =
+                screenOf(
+                        "lasts = 9s, workloads = [{ kind = counters, rate = 100 }], faults = [{ at = 2s, crash = 7000, for = 1s }]");
 
-assertThat(screen).containsOnlyOnce("writes were lost").containsOnlyOnce("refuses writes for").doesNotContainPattern("clients got .* for \\d").doesNotContain("caught up");
-}
+        assertThat(screen)
+                .containsOnlyOnce("writes were lost")
+                .containsOnlyOnce("refuses writes for")
+                .doesNotContainPattern("clients got .* for \\d")
+                .doesNotContain("caught up");
+    }
 
-@Test void restarted_sentinel_is_no_master() {
+    @Test
+    void restarted_sentinel_is_no_master() {
         assertThat(
                         screenOf(
                                 "world.sentinels.count = 3, lasts = 6s, faults = [{ at = 1s, restart = 26379 }]"))

@@ -24,7 +24,9 @@ class DowntimeTest {
             new OperationOutcome.Unknown(
                     RequestFailure.of(RequestFailure.Kind.REPORTED, "timed out"));
     private static final ShardHistory TWENTY_SECONDS =
-            new ShardHistory(List.of(), List.of(),
+            new ShardHistory(
+                    List.of(),
+                    List.of(),
                     List.of(),
                     List.of(),
                     List.of(),

@@ -5,15 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import hearsay.gossip.eventlog.ClusterLogEvent;
+import hearsay.gossip.eventlog.ClusterLogEvent.State;
 import hearsay.simulations.eventlog.DeliveredMessage;
 import hearsay.simulations.eventlog.EventLogFixture;
 import hearsay.simulations.eventlog.LogLine;
+import hearsay.simulations.eventlog.MemberEvent;
 import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.testbed.Fact;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -22,12 +27,13 @@ class TraceWriterTest {
 
     private final EventLogFixture fixture = new EventLogFixture();
     private final List<DeliveredMessage> arrows = new ArrayList<>();
+    private long[] failureTimes = {};
 
     @Test
     void slices_follow_role_changes_and_downtime() throws Exception {
         fixture.at(2_000).note("7000", WorldEvent.of(WorldEvent.CRASH, "is killed"));
         fixture.at(5_000).note("7000", WorldEvent.of(WorldEvent.RESTART, "is started"));
-        fixture.at(5_001).note("7000", WorldEvent.of("follows", "follows 7003"));
+        fixture.at(5_001).note("7000", new LogLine("Connecting to MASTER 10.0.0.1:7003"));
 
         assertThat(slices(6_000))
                 .containsExactly(
@@ -46,10 +52,11 @@ class TraceWriterTest {
                         "world",
                         WorldEvent.of(WorldEvent.PARTITION, "").withDetail("nodes", "7000 7003"));
         fixture.at(3_000).note("7000", WorldEvent.of(WorldEvent.RESUME, ""));
-        fixture.at(3_500).note("7000", WorldEvent.of("state-fail", ""));
+        fixture.at(3_500)
+                .note("7000", new MemberEvent(new ClusterLogEvent.StateChanged(State.FAIL)));
         fixture.at(4_000)
-                .note("world", WorldEvent.of(WorldEvent.HEAL, "").withDetail("nodes", "7000 7003"));
-        fixture.at(4_500).note("7000", WorldEvent.of("state-ok", ""));
+                .note("world", WorldEvent.of(WorldEvent.HEAL, "").with(new Fact.FaultEnded("")));
+        fixture.at(4_500).note("7000", new MemberEvent(new ClusterLogEvent.StateChanged(State.OK)));
 
         assertThat(slices(5_000))
                 .containsExactly(
@@ -59,19 +66,6 @@ class TraceWriterTest {
                         "7000: paused 2000..3000",
                         "7000: cluster_state:fail 3500..4000",
                         "7000: cluster_state:fail 4000..4500");
-    }
-
-    @Test
-    void world_heal_ends_partition_on_every_node() throws Exception {
-        fixture.at(0).note("7000", WorldEvent.of(WorldEvent.PARTITION, ""));
-        fixture.at(0).note("7001", WorldEvent.of(WorldEvent.PARTITION, ""));
-        fixture.at(1_000).note("world", WorldEvent.of(WorldEvent.HEAL, "all is whole again"));
-        assertThat(slices(2_000))
-                .containsExactly(
-                        "7000: master 0..2000",
-                        "7000: partitioned 0..1000",
-                        "7001: master 0..2000",
-                        "7001: partitioned 0..1000");
     }
 
     @Test
@@ -128,9 +122,10 @@ class TraceWriterTest {
 
     @Test
     void counts_failed_operations_per_100_ms() throws Exception {
-        for (int millis : new int[] {2_010, 2_020, 2_099, 2_100, 2_450})
-            fixture.at(millis)
-                    .note("client-1", WorldEvent.of(WorldEvent.FAILED_OPERATION, "no answer"));
+        failureTimes =
+                LongStream.of(2_010, 2_020, 2_099, 2_100, 2_450)
+                        .map(millis -> millis * 1_000_000)
+                        .toArray();
 
         assertThat(events(3_000, "C"))
                 .extracting(e ->
@@ -168,7 +163,12 @@ class TraceWriterTest {
     private List<Map<String, String>> events(long untilMillis, String phase) throws Exception {
         var text = new StringWriter();
         new TraceWriter(fixture.eventLog)
-                .write(fixture.eventLog.entries(), arrows, untilMillis * 1_000_000, text);
+                .write(
+                        fixture.eventLog.entries(),
+                        arrows,
+                        failureTimes,
+                        untilMillis * 1_000_000,
+                        text);
         List<Map<String, String>> events = new ArrayList<>();
         try (var parser = new JsonFactory().createParser(text.toString())) {
             while (!"traceEvents".equals(parser.currentName())) parser.nextToken();
