@@ -49,7 +49,7 @@
     <users.pom>kit.pom</users.pom>
     <!-- The oldest JUnit that the kit works with. -->
     <oldest.junit.version>5.10.0</oldest.junit.version>
-    <api.classes>hearsay/simulations/junit/*,hearsay/simulations/hosting/*,hearsay/simulations/reply/*,hearsay/client/connection/Reply.class,hearsay/client/connection/Reply$*,hearsay/client/connection/Pretty.class,hearsay/gossip/bus/*,hearsay/gossip/model/*,hearsay/gossip/routing/HashSlot.class,hearsay/rules/*,hearsay/node/resp/D*,hearsay/node/resp/Grisu*</api.classes>
+    <api.classes>hearsay/simulations/junit/*,hearsay/simulations/testkit/hosting/*,hearsay/simulations/reply/*,hearsay/client/connection/Reply.class,hearsay/client/connection/Reply$*,hearsay/client/connection/Pretty.class,hearsay/gossip/bus/*,hearsay/gossip/model/*,hearsay/gossip/routing/HashSlot.class,hearsay/rules/*,hearsay/node/resp/D*,hearsay/node/resp/Grisu*</api.classes>
   </properties>
 
   <dependencies>
@@ -206,7 +206,7 @@
                   <directory>../src/main/java</directory>
                   <includes>
                     <include>hearsay/simulations/junit/*</include>
-                    <include>hearsay/simulations/hosting/*</include>
+                    <include>hearsay/simulations/testkit/hosting/*</include>
                     <include>hearsay/simulations/reply/*</include>
                   </includes>
                 </resource>

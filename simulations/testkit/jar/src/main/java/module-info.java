@@ -20,7 +20,7 @@ module hearsay.testkit {
     // Exported only for the nodes, whose class loader puts them in an unnamed module.
     exports hearsay.gossip.routing;
     exports hearsay.node.resp;
-    exports hearsay.simulations.hosting;
+    exports hearsay.simulations.testkit.hosting;
     exports hearsay.simulations.reply;
 
     opens hearsay.simulations.junit;

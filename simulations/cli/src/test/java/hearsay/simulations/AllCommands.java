@@ -1,7 +1,7 @@
 package hearsay.simulations;
 
-import hearsay.simulations.experiment.DevCommand;
-import hearsay.simulations.launch.CommandLines;
+import hearsay.simulations.dev.experiment.DevCommand;
+import hearsay.simulations.launcher.command.CommandLines;
 import picocli.CommandLine;
 
 /// The commands that the `hearsay` script of a checkout offers: those of a release, and `dev`.

@@ -26,20 +26,20 @@ import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.RequestFailure;
-import hearsay.simulations.eventlog.EventLog;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.group.Backend;
-import hearsay.simulations.group.Group;
-import hearsay.simulations.hosting.NodeGroup;
+import hearsay.simulations.observer.eventlog.EventLog;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.testkit.group.Backend;
+import hearsay.simulations.testkit.group.Group;
+import hearsay.simulations.testkit.hosting.NodeGroup;
 import hearsay.simulations.limit.Bound;
 import hearsay.simulations.limit.Judgement;
-import hearsay.simulations.process.Signal;
-import hearsay.simulations.testbed.Machines;
-import hearsay.simulations.testbed.Network;
-import hearsay.simulations.testbed.Processes;
-import hearsay.simulations.testbed.ScenarioTestbed;
-import hearsay.simulations.testbed.Testbed;
-import hearsay.simulations.timeline.State;
+import hearsay.simulations.launcher.process.Signal;
+import hearsay.simulations.faults.testbed.Machines;
+import hearsay.simulations.faults.testbed.Network;
+import hearsay.simulations.faults.testbed.Processes;
+import hearsay.simulations.faults.testbed.ScenarioTestbed;
+import hearsay.simulations.faults.testbed.Testbed;
+import hearsay.simulations.observer.timeline.State;
 import hearsay.simulations.world.Host;
 import hearsay.tiers.ComputeOnly;
 import java.time.Instant;
@@ -193,11 +193,11 @@ class ArchitectureIT {
                         ScenarioTestbed.Platform.class);
         noClasses()
                 .that()
-                .resideOutsideOfPackage("hearsay.simulations.nemesis")
+                .resideOutsideOfPackage("hearsay.simulations.faults.nemesis")
                 .and(
                         DescribedPredicate.not(
                                 assignableTo(Testbed.class)
-                                        .or(assignableTo("hearsay.simulations.group.Backend"))
+                                        .or(assignableTo("hearsay.simulations.testkit.group.Backend"))
                                         .or(assignableTo(Processes.class))
                                         .or(assignableTo(Network.class))))
                 .should()
@@ -540,7 +540,7 @@ class ArchitectureIT {
     /// Commands that explain the logs of real deployments need no simulation.
     @Test
     void reading_server_logs_does_not_depend_on_the_simulator() {
-        var serverLog = resideInAPackage("hearsay.simulations.serverlog");
+        var serverLog = resideInAPackage("hearsay.simulations.observer.serverlog");
         noClasses()
                 .that(serverLog)
                 .should()

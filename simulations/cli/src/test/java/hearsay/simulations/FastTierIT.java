@@ -11,7 +11,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import hearsay.simulations.evidence.Checkout;
-import hearsay.simulations.process.Signal;
+import hearsay.simulations.launcher.process.Signal;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Eventually;
 import java.io.IOException;

@@ -37,7 +37,7 @@ final class HermeticCondition extends ArchCondition<JavaClass> {
                             "org.awaitility.*",
                             "hearsay.tiers.ExternalTools.*",
                             // The test kit starts its nodes by reflection.
-                            "hearsay.simulations.hosting.HostingLoader.*"));
+                            "hearsay.simulations.testkit.hosting.HostingLoader.*"));
 
     /// Methods, constructors and initializers from which an earlier search reached no forbidden
     /// call.

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import hearsay.simulations.console.TerminalWriter;
-import hearsay.simulations.web.LoopbackServer;
+import hearsay.simulations.console.web.LoopbackServer;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import java.io.ByteArrayOutputStream;

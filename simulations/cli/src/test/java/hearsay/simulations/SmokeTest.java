@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.host.FreePorts;
 import hearsay.simulations.evidence.Checkout;
-import hearsay.simulations.program.NodeJvm;
-import hearsay.simulations.program.RespConnection;
+import hearsay.simulations.launcher.program.NodeJvm;
+import hearsay.simulations.launcher.program.RespConnection;
 import hearsay.tiers.Eventually;
 import java.io.File;
 import java.io.IOException;

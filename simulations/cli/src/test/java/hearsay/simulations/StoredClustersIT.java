@@ -3,7 +3,7 @@ package hearsay.simulations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.host.FreePorts;
-import hearsay.simulations.program.RespConnection;
+import hearsay.simulations.launcher.program.RespConnection;
 import hearsay.tiers.Eventually;
 import hearsay.tiers.StoredData;
 import java.io.IOException;

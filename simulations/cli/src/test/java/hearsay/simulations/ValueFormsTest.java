@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.node.host.HeapSize;
-import hearsay.simulations.fault.ClientFaultSyntax;
-import hearsay.simulations.fault.Latency;
+import hearsay.simulations.faults.fault.ClientFaultSyntax;
+import hearsay.simulations.faults.fault.Latency;
 import hearsay.simulations.sim.SeedsOption;
-import hearsay.simulations.syntax.ImmediateFault;
+import hearsay.simulations.faults.syntax.ImmediateFault;
 import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package example.runtime;
 
-import hearsay.simulations.jvm.Sandbox;
+import hearsay.simulations.virtual.jvm.Sandbox;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisException;
 

@@ -1,6 +1,6 @@
 package example.runtime;
 
-import hearsay.simulations.jvm.Sandbox;
+import hearsay.simulations.virtual.jvm.Sandbox;
 import io.netty.channel.epoll.EpollIoHandler;
 import java.io.IOException;
 import java.net.DatagramPacket;

@@ -1,6 +1,6 @@
 package example.runtime;
 
-import hearsay.simulations.jvm.LibraryClient;
+import hearsay.simulations.virtual.jvm.LibraryClient;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;

@@ -1,6 +1,6 @@
 package example.runtime;
 
-import hearsay.simulations.jvm.Topology;
+import hearsay.simulations.virtual.jvm.Topology;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;

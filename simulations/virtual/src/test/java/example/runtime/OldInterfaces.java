@@ -1,6 +1,6 @@
 package example.runtime;
 
-import hearsay.simulations.jvm.Sandbox;
+import hearsay.simulations.virtual.jvm.Sandbox;
 
 /// Uses an interface with static state.
 public final class OldInterfaces {

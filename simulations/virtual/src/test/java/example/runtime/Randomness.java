@@ -1,6 +1,6 @@
 package example.runtime;
 
-import hearsay.simulations.jvm.Sandbox;
+import hearsay.simulations.virtual.jvm.Sandbox;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collections;

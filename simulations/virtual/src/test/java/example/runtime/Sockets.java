@@ -2,7 +2,7 @@ package example.runtime;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import hearsay.simulations.jvm.Sandbox;
+import hearsay.simulations.virtual.jvm.Sandbox;
 import hearsay.simulations.network.NetworkRoute;
 import io.lettuce.core.RedisClient;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package example.runtime;
 
-import hearsay.simulations.jvm.LibraryClient;
-import hearsay.simulations.jvm.Topology;
+import hearsay.simulations.virtual.jvm.LibraryClient;
+import hearsay.simulations.virtual.jvm.Topology;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package example.runtime;
 
-import hearsay.simulations.jvm.Sandbox;
+import hearsay.simulations.virtual.jvm.Sandbox;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;

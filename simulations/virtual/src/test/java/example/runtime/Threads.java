@@ -2,7 +2,7 @@ package example.runtime;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import hearsay.simulations.jvm.Sandbox;
+import hearsay.simulations.virtual.jvm.Sandbox;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

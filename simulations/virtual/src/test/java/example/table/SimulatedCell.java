@@ -10,7 +10,7 @@ import hearsay.simulations.clients.run.Limits;
 import hearsay.simulations.clients.run.TableRun;
 import hearsay.simulations.clients.servers.SituationGroup;
 import hearsay.simulations.clients.situation.Situations;
-import hearsay.simulations.hosting.Hosting;
+import hearsay.simulations.testkit.hosting.Hosting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import hearsay.client.actor.NodeMessage;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.topology.ClusterPlan;
 import hearsay.gossip.topology.NodesConfGenerator;
-import hearsay.simulations.group.CommonDirectives;
+import hearsay.simulations.testkit.group.CommonDirectives;
 import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;

@@ -2,8 +2,8 @@ package hearsay.simulations.actors;
 
 import hearsay.client.actor.NodeView;
 import hearsay.gossip.model.SlotSet;
-import hearsay.simulations.group.FailoverConditions;
-import hearsay.simulations.group.FailoverConditions.Voters;
+import hearsay.simulations.testkit.group.FailoverConditions;
+import hearsay.simulations.testkit.group.FailoverConditions.Voters;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

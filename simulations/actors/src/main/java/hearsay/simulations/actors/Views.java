@@ -8,7 +8,7 @@ import hearsay.gossip.model.NodeFlags;
 import hearsay.gossip.model.SlotSet;
 import hearsay.node.parts.NodeComponents;
 import hearsay.sentinel.member.Sentinel;
-import hearsay.simulations.group.ServerView;
+import hearsay.simulations.testkit.group.ServerView;
 import java.util.ArrayList;
 import java.util.OptionalInt;
 import java.util.TreeMap;

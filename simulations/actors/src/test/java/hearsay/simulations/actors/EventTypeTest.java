@@ -3,9 +3,9 @@ package hearsay.simulations.actors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.gossip.model.EventType;
-import hearsay.simulations.fault.Topology;
-import hearsay.simulations.protocol.ProtocolEvents;
-import hearsay.simulations.status.Observer;
+import hearsay.simulations.faults.fault.Topology;
+import hearsay.simulations.observer.protocol.ProtocolEvents;
+import hearsay.simulations.observer.status.Observer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 

@@ -1,11 +1,11 @@
 package hearsay.simulations.contract;
 
-import hearsay.simulations.group.Group;
-import hearsay.simulations.group.Groups;
+import hearsay.simulations.testkit.group.Group;
+import hearsay.simulations.testkit.group.Groups;
 import hearsay.simulations.helpers.contract.ContractCluster;
 import hearsay.simulations.helpers.contract.FaultContract;
 import hearsay.simulations.helpers.contract.LiveCluster;
-import hearsay.simulations.hosting.Hosting;
+import hearsay.simulations.testkit.hosting.Hosting;
 import hearsay.simulations.serve.real.RealHosting;
 import java.util.List;
 import java.util.function.Consumer;

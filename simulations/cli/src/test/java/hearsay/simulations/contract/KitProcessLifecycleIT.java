@@ -8,7 +8,7 @@ import hearsay.simulations.junit.HearsayManagedPrimary;
 import hearsay.simulations.junit.HearsayRedis;
 import hearsay.simulations.junit.ManagedPrimary;
 import hearsay.simulations.junit.Redis;
-import hearsay.simulations.program.RespConnection;
+import hearsay.simulations.launcher.program.RespConnection;
 import hearsay.tiers.ExternalTools;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package hearsay.simulations.contract;
 
 import hearsay.node.link.Links;
-import hearsay.simulations.fault.Fault;
+import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.helpers.contract.ContractCluster;
 import hearsay.simulations.helpers.contract.FaultContract;
 import hearsay.simulations.helpers.contract.SimulatedWire;
@@ -11,7 +11,7 @@ import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.simulated.SimulatedTestbed;
-import hearsay.simulations.syntax.FaultRequest;
+import hearsay.simulations.faults.syntax.FaultRequest;
 import hearsay.simulations.world.World;
 import java.time.Duration;
 import java.util.List;

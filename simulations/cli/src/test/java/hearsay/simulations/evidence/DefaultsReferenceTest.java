@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.config.StockConfig;
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.fault.Topology;
-import hearsay.simulations.group.KitDefaults;
+import hearsay.simulations.faults.fault.Topology;
+import hearsay.simulations.testkit.group.KitDefaults;
 import hearsay.simulations.junit.ClusterOptions;
 import hearsay.simulations.junit.SentinelOptions;
-import hearsay.simulations.launch.LaunchDefaults;
-import hearsay.simulations.testbed.OwnDefaults;
+import hearsay.simulations.launcher.command.LaunchDefaults;
+import hearsay.simulations.faults.testbed.OwnDefaults;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.Launcher;
 import hearsay.simulations.console.Terminal;
-import hearsay.simulations.eventlog.EventLogFormatter;
+import hearsay.simulations.observer.eventlog.EventLogFormatter;
 import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.tiers.ComputeOnly;

@@ -3,9 +3,9 @@ package hearsay.simulations.evidence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.check.StandardMetrics;
-import hearsay.simulations.fault.Topology;
-import hearsay.simulations.protocol.ProtocolEvents;
-import hearsay.simulations.status.Observer;
+import hearsay.simulations.faults.fault.Topology;
+import hearsay.simulations.observer.protocol.ProtocolEvents;
+import hearsay.simulations.observer.status.Observer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.syntax.InvalidScenarioException;
-import hearsay.simulations.timeline.Span;
+import hearsay.simulations.observer.timeline.Span;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Randomized;

@@ -11,7 +11,7 @@ import hearsay.simulations.clients.load.Namespace;
 import hearsay.simulations.clients.situation.Situation;
 import hearsay.simulations.clients.situation.SituationReader;
 import hearsay.simulations.clients.situation.Situations;
-import hearsay.simulations.text.InputException;
+import hearsay.simulations.faults.text.InputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

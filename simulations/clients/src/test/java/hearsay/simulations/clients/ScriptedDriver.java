@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import hearsay.simulations.clients.servers.SituationGroup;
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.program.RespConnection;
+import hearsay.simulations.launcher.program.RespConnection;
 import hearsay.simulations.serve.http.JsonReader;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package hearsay.simulations.console;
 
 import hearsay.node.config.SizeSyntax;
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.faults.fault.Quantities;
 
 /// Converters for sizes on the command line. All accept the forms of [SizeSyntax].
 public final class SizeOption {

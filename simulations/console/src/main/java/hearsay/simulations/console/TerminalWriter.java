@@ -1,6 +1,6 @@
 package hearsay.simulations.console;
 
-import hearsay.simulations.text.ControlCharacters;
+import hearsay.simulations.faults.text.ControlCharacters;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package hearsay.simulations.console;
 
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.faults.fault.Quantities;
 import java.time.Duration;
 
 /// Converters for times on the command line. All accept the durations of a scenario, such as

@@ -16,7 +16,7 @@ import hearsay.simulations.explain.report.ExplanationJson;
 import hearsay.simulations.explain.report.ExplanationText;
 import hearsay.simulations.explain.report.IncidentPage;
 import hearsay.simulations.page.ReportOption;
-import hearsay.simulations.text.TextFileReader;
+import hearsay.simulations.faults.text.TextFileReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package hearsay.simulations.explain;
 
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

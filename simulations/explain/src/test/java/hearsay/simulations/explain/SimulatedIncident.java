@@ -2,9 +2,9 @@ package hearsay.simulations.explain;
 
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.check.LostWrites;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.EventNames;
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.EventNames;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.explain.cause.Cause;
 import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.RealServers;

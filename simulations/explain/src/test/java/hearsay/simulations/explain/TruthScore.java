@@ -1,7 +1,7 @@
 package hearsay.simulations.explain;
 
 import hearsay.simulations.belief.ProcessCondition;
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.explain.align.Node;
 import hearsay.simulations.explain.cause.Cause;
 import hearsay.simulations.explain.cause.Certainty;

@@ -1,3 +1,3 @@
-/// Parses and formats the fault language, and reads the sections of configuration files.
+/// The exception for an invalid scenario, under the name that the manual shows.
 @org.jspecify.annotations.NullMarked
 package hearsay.simulations.syntax;

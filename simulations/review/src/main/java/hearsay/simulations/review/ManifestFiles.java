@@ -1,7 +1,7 @@
 package hearsay.simulations.review;
 
 import hearsay.simulations.console.CommandFailedException;
-import hearsay.simulations.deployment.input.InventoryReader;
+import hearsay.simulations.launcher.deployment.input.InventoryReader;
 import hearsay.simulations.review.manifest.ManifestReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,8 +2,8 @@ package hearsay.simulations.review;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.deployment.Inventory;
-import hearsay.simulations.deployment.input.InventoryReader;
+import hearsay.simulations.launcher.deployment.Inventory;
+import hearsay.simulations.launcher.deployment.input.InventoryReader;
 import hearsay.simulations.review.verdict.Finding;
 import hearsay.simulations.review.verdict.Review;
 import hearsay.simulations.review.verdict.ReviewEffort;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.answer.OutcomeReport;
-import hearsay.simulations.launch.CommandLines;
+import hearsay.simulations.launcher.command.CommandLines;
 import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;

@@ -3,8 +3,8 @@ package hearsay.simulations.review;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.simulations.deployment.Member;
-import hearsay.simulations.deployment.input.InventoryReader;
+import hearsay.simulations.launcher.deployment.Member;
+import hearsay.simulations.launcher.deployment.input.InventoryReader;
 import hearsay.simulations.review.ReviewCommandIT.CommandResult;
 import hearsay.simulations.review.analysis.Failure;
 import hearsay.simulations.review.trial.FailureTrial;

@@ -3,7 +3,7 @@ package hearsay.simulations.review;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.helpers.Browser;
-import hearsay.simulations.launch.CommandLines;
+import hearsay.simulations.launcher.command.CommandLines;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Eventually;
 import java.io.PrintWriter;

@@ -2,7 +2,7 @@ package hearsay.simulations.review;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.launch.CommandLines;
+import hearsay.simulations.launcher.command.CommandLines;
 import hearsay.tiers.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;

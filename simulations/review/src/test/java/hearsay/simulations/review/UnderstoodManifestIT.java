@@ -2,7 +2,7 @@ package hearsay.simulations.review;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.launch.CommandLines;
+import hearsay.simulations.launcher.command.CommandLines;
 import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.io.PrintWriter;

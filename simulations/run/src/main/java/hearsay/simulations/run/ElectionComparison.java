@@ -1,10 +1,10 @@
 package hearsay.simulations.run;
 
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.EventLogFormatter;
-import hearsay.simulations.eventlog.NodeNames;
-import hearsay.simulations.eventlog.ScenarioClock;
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.EventLogFormatter;
+import hearsay.simulations.observer.eventlog.NodeNames;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package hearsay.simulations.run;
 
 import hearsay.gossip.eventlog.ClusterLogEvent;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.MemberEvent;
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.MemberEvent;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;

@@ -9,7 +9,7 @@ import hearsay.simulations.page.ManyRunsData.World;
 import hearsay.simulations.page.Question;
 import hearsay.simulations.page.ReportOption;
 import hearsay.simulations.page.RunData;
-import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.run.realtime.WorldKind;
 import hearsay.simulations.report.CommandLineBuilder;
 import hearsay.simulations.report.SeedsPage;
 import hearsay.simulations.runner.Results;

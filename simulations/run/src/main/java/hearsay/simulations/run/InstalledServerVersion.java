@@ -1,7 +1,7 @@
 package hearsay.simulations.run;
 
-import hearsay.simulations.deployment.ReportedVersion;
-import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.launcher.deployment.ReportedVersion;
+import hearsay.simulations.run.realtime.WorldKind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package hearsay.simulations.run;
 
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.console.Table;
-import hearsay.simulations.realtime.Recovery;
-import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.run.realtime.Recovery;
+import hearsay.simulations.run.realtime.WorldKind;
 import hearsay.simulations.run.sample.KolmogorovSmirnov;
-import hearsay.simulations.statistics.MedianConfidenceInterval;
-import hearsay.simulations.statistics.Sample;
+import hearsay.simulations.console.statistics.MedianConfidenceInterval;
+import hearsay.simulations.console.statistics.Sample;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package hearsay.simulations.run;
 
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.run.realtime.WorldKind;
 import hearsay.simulations.scenario.RunResult;
 import java.util.List;
 

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.node.port.Log;
-import hearsay.simulations.eventlog.EntryContent;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.MemberEvent;
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.observer.eventlog.EntryContent;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.MemberEvent;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.run.ElectionComparison.WorldLogs;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.helpers.Browser;
 import hearsay.simulations.page.ReportOption;
-import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.run.realtime.WorldKind;
 import hearsay.simulations.runner.Experiment;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.runner.SeedRuns;

@@ -2,7 +2,7 @@ package hearsay.simulations.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.deployment.ReportedVersion;
+import hearsay.simulations.launcher.deployment.ReportedVersion;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -3,7 +3,7 @@ package hearsay.simulations.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.launch.CommandLines;
+import hearsay.simulations.launcher.command.CommandLines;
 import hearsay.simulations.world.WorldPlan;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.simulations.check.Metric;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.console.IndentedJson;
-import hearsay.simulations.statistics.MedianConfidenceInterval;
+import hearsay.simulations.console.statistics.MedianConfidenceInterval;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package hearsay.simulations.search;
 
-import hearsay.simulations.fault.Fault;
-import hearsay.simulations.fault.ScheduledFault;
-import hearsay.simulations.fault.When;
+import hearsay.simulations.faults.fault.Fault;
+import hearsay.simulations.faults.fault.ScheduledFault;
+import hearsay.simulations.faults.fault.When;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.step.NodeFilter;
 import hearsay.simulations.step.Step;

@@ -5,7 +5,7 @@ import com.typesafe.config.ConfigException;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.FileException;
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.syntax.HoconReader;
+import hearsay.simulations.faults.syntax.HoconReader;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;

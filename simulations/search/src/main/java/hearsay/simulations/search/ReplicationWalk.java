@@ -1,6 +1,6 @@
 package hearsay.simulations.search;
 
-import hearsay.simulations.fault.MessageType;
+import hearsay.simulations.faults.fault.MessageType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

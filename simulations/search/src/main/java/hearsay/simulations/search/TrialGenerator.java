@@ -1,7 +1,7 @@
 package hearsay.simulations.search;
 
 import hearsay.gossip.version.Release;
-import hearsay.simulations.fault.MessageType;
+import hearsay.simulations.faults.fault.MessageType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

@@ -2,8 +2,8 @@ package hearsay.simulations.serve;
 
 import hearsay.gossip.model.Slot;
 import hearsay.gossip.routing.HashSlot;
-import hearsay.simulations.hosting.ClusterGroup;
-import hearsay.simulations.hosting.NodeGroup;
+import hearsay.simulations.testkit.hosting.ClusterGroup;
+import hearsay.simulations.testkit.hosting.NodeGroup;
 import hearsay.simulations.serve.http.ApiException;
 import hearsay.simulations.serve.http.Fields;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package hearsay.simulations.serve;
 
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.hosting.FaultWatch;
-import hearsay.simulations.hosting.TestDoubt;
-import hearsay.simulations.hosting.TestDoubt.Kind;
+import hearsay.simulations.testkit.hosting.FaultWatch;
+import hearsay.simulations.testkit.hosting.TestDoubt;
+import hearsay.simulations.testkit.hosting.TestDoubt.Kind;
 import hearsay.simulations.serve.http.ApiException;
 import hearsay.simulations.serve.http.Fields;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package hearsay.simulations.serve;
 
-import hearsay.simulations.fault.ClientFaultSyntax;
-import hearsay.simulations.fault.InvalidFaultException;
-import hearsay.simulations.fault.LiveTargetResolver;
-import hearsay.simulations.group.GroupNemesis;
+import hearsay.simulations.faults.fault.ClientFaultSyntax;
+import hearsay.simulations.faults.fault.InvalidFaultException;
+import hearsay.simulations.faults.fault.LiveTargetResolver;
+import hearsay.simulations.testkit.group.GroupNemesis;
 import hearsay.simulations.serve.http.ApiException;
 import hearsay.simulations.serve.http.Fields;
-import hearsay.simulations.syntax.FaultRequest;
-import hearsay.simulations.syntax.ImmediateFault;
-import hearsay.simulations.testbed.RuntimeKind;
+import hearsay.simulations.faults.syntax.FaultRequest;
+import hearsay.simulations.faults.syntax.ImmediateFault;
+import hearsay.simulations.faults.testbed.RuntimeKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package hearsay.simulations.serve;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import hearsay.simulations.fault.Topology;
+import hearsay.simulations.faults.fault.Topology;
 import hearsay.simulations.serve.http.ApiException;
 import java.lang.management.ManagementFactory;
 

@@ -1,7 +1,7 @@
 package hearsay.simulations.serve;
 
-import hearsay.simulations.embedded.EmbeddedHosting;
-import hearsay.simulations.hosting.Hosting;
+import hearsay.simulations.testkit.embedded.EmbeddedHosting;
+import hearsay.simulations.testkit.hosting.Hosting;
 import hearsay.simulations.serve.http.ApiException;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package hearsay.simulations.serve;
 
-import hearsay.simulations.fault.ClientFaultSyntax;
-import hearsay.simulations.group.GroupNemesis;
-import hearsay.simulations.hosting.TestDoubt;
+import hearsay.simulations.faults.fault.ClientFaultSyntax;
+import hearsay.simulations.testkit.group.GroupNemesis;
+import hearsay.simulations.testkit.hosting.TestDoubt;
 import java.util.Optional;
 import java.util.OptionalLong;
 

@@ -1,9 +1,9 @@
 package hearsay.simulations.serve;
 
-import hearsay.simulations.embedded.GroupControl;
-import hearsay.simulations.fault.Quantities;
-import hearsay.simulations.hosting.NodeGroup;
-import hearsay.simulations.hosting.TimedOut;
+import hearsay.simulations.testkit.embedded.GroupControl;
+import hearsay.simulations.faults.fault.Quantities;
+import hearsay.simulations.testkit.hosting.NodeGroup;
+import hearsay.simulations.testkit.hosting.TimedOut;
 import hearsay.simulations.serve.http.ApiException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.node.fault.ClientFaults;
 import hearsay.node.fault.CommandLog;
-import hearsay.simulations.fault.ClientFaultSyntax;
+import hearsay.simulations.faults.fault.ClientFaultSyntax;
 import hearsay.simulations.serve.http.ApiServer;
-import hearsay.simulations.syntax.ImmediateFault;
+import hearsay.simulations.faults.syntax.ImmediateFault;
 import hearsay.tiers.Eventually;
 import hearsay.tiers.Soak;
 import java.io.IOException;

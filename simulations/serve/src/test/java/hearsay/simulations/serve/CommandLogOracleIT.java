@@ -10,7 +10,7 @@ import hearsay.node.fault.UncertainCountException;
 import hearsay.node.host.FreePorts;
 import hearsay.node.host.HostedProxy;
 import hearsay.node.proxy.NodeAddress;
-import hearsay.simulations.fault.ClientFaultSyntax;
+import hearsay.simulations.faults.fault.ClientFaultSyntax;
 import hearsay.tiers.Eventually;
 import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Randomized;

@@ -3,7 +3,7 @@ package hearsay.simulations.serve;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.syntax.ImmediateFault;
+import hearsay.simulations.faults.syntax.ImmediateFault;
 import hearsay.tiers.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;

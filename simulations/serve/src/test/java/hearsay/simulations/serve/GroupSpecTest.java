@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.simulations.fault.Topology;
+import hearsay.simulations.faults.fault.Topology;
 import hearsay.simulations.serve.http.ApiException;
 import hearsay.simulations.serve.http.Fields;
 import hearsay.simulations.serve.http.JsonReader;

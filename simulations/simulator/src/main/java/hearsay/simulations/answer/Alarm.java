@@ -1,9 +1,9 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.eventlog.PlatformEvents.Cause;
+import hearsay.simulations.observer.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.kubernetes.Probe;
 import hearsay.simulations.memory.MemoryReport;
-import hearsay.simulations.timeline.State;
+import hearsay.simulations.observer.timeline.State;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.eventlog.PlatformEvents.Cause;
+import hearsay.simulations.observer.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.kubernetes.DisruptionBudget;
 import hearsay.simulations.kubernetes.KubernetesPlan;
 import hearsay.simulations.kubernetes.Probe;
@@ -8,9 +8,9 @@ import hearsay.simulations.memory.MemoryModel;
 import hearsay.simulations.memory.MemoryPlan;
 import hearsay.simulations.memory.MemoryReport;
 import hearsay.simulations.network.DnsPlan;
-import hearsay.simulations.text.ByteSizes;
-import hearsay.simulations.text.Durations;
-import hearsay.simulations.timeline.State;
+import hearsay.simulations.faults.text.ByteSizes;
+import hearsay.simulations.faults.text.Durations;
+import hearsay.simulations.observer.timeline.State;
 import hearsay.simulations.world.DataPlan;
 import hearsay.simulations.world.FullSyncTime;
 import hearsay.simulations.world.SentinelPlan;

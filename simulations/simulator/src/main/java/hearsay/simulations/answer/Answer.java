@@ -3,7 +3,7 @@ package hearsay.simulations.answer;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.testbed.OwnDefaults;
+import hearsay.simulations.faults.testbed.OwnDefaults;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -2,9 +2,9 @@ package hearsay.simulations.answer;
 
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.faults.text.Durations;
 import hearsay.simulations.workload.Workload;
 import java.util.Comparator;
 import java.util.List;

@@ -5,7 +5,7 @@ import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.timeline.State;
+import hearsay.simulations.observer.timeline.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

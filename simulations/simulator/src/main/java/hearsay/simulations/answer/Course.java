@@ -2,10 +2,10 @@ package hearsay.simulations.answer;
 
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.shard.ShardHistory.Failover;
-import hearsay.simulations.text.Durations;
-import hearsay.simulations.timeline.Span;
-import hearsay.simulations.timeline.State;
-import hearsay.simulations.timeline.StateKind;
+import hearsay.simulations.faults.text.Durations;
+import hearsay.simulations.observer.timeline.Span;
+import hearsay.simulations.observer.timeline.State;
+import hearsay.simulations.observer.timeline.StateKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,12 +1,12 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.eventlog.PlatformEvents.Cause;
+import hearsay.simulations.observer.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.shard.ShardHistory;
-import hearsay.simulations.timeline.Span;
-import hearsay.simulations.timeline.State;
-import hearsay.simulations.timeline.Timeline;
-import hearsay.simulations.timeline.Transfers;
+import hearsay.simulations.observer.timeline.Span;
+import hearsay.simulations.observer.timeline.State;
+import hearsay.simulations.observer.timeline.Timeline;
+import hearsay.simulations.observer.timeline.Transfers;
 import hearsay.simulations.world.WorldPlan;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import hearsay.client.demonstration.Breach;
 import hearsay.client.demonstration.Promise;
 import hearsay.simulations.check.CauseFinder;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.faults.text.Durations;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

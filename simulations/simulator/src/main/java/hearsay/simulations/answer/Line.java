@@ -1,6 +1,6 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.timeline.State;
+import hearsay.simulations.observer.timeline.State;
 import java.util.List;
 import java.util.Optional;
 

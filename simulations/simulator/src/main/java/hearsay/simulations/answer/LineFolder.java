@@ -2,9 +2,9 @@ package hearsay.simulations.answer;
 
 import hearsay.simulations.shard.ServiceHistory;
 import hearsay.simulations.shard.ShardHistory;
-import hearsay.simulations.timeline.Span;
-import hearsay.simulations.timeline.State;
-import hearsay.simulations.timeline.StateKind;
+import hearsay.simulations.observer.timeline.Span;
+import hearsay.simulations.observer.timeline.State;
+import hearsay.simulations.observer.timeline.StateKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

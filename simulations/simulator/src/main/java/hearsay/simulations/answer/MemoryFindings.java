@@ -4,7 +4,7 @@ import hearsay.simulations.check.MetricId;
 import hearsay.simulations.memory.MemoryReport;
 import hearsay.simulations.memory.MemoryUse;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.text.ByteSizes;
+import hearsay.simulations.faults.text.ByteSizes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.text.Durations;
-import hearsay.simulations.timeline.State;
+import hearsay.simulations.faults.text.Durations;
+import hearsay.simulations.observer.timeline.State;
 import hearsay.simulations.world.WorldPlan;
 import java.util.List;
 import java.util.Optional;

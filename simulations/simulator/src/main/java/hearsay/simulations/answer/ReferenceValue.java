@@ -1,7 +1,7 @@
 package hearsay.simulations.answer;
 
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.fault.Fault;
+import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.world.SentinelPlan;
 import java.util.List;

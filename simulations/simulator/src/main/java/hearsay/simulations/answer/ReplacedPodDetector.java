@@ -2,10 +2,10 @@ package hearsay.simulations.answer;
 
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.shard.ShardHistory;
-import hearsay.simulations.timeline.Span;
-import hearsay.simulations.timeline.State;
-import hearsay.simulations.timeline.Timeline;
-import hearsay.simulations.timeline.Transfers;
+import hearsay.simulations.observer.timeline.Span;
+import hearsay.simulations.observer.timeline.State;
+import hearsay.simulations.observer.timeline.Timeline;
+import hearsay.simulations.observer.timeline.Transfers;
 import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.List;

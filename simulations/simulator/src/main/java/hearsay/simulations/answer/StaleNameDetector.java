@@ -1,9 +1,9 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.eventlog.PlatformEvents.Cause;
+import hearsay.simulations.observer.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.shard.Downtime;
 import hearsay.simulations.shard.ServiceHistory;
-import hearsay.simulations.timeline.State;
+import hearsay.simulations.observer.timeline.State;
 import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,11 +1,11 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.eventlog.PlatformEvents.Cause;
+import hearsay.simulations.observer.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.shard.LossCause;
 import hearsay.simulations.shard.ServiceHistory;
 import hearsay.simulations.shard.ShardHistory;
-import hearsay.simulations.timeline.Span;
-import hearsay.simulations.timeline.State;
+import hearsay.simulations.observer.timeline.Span;
+import hearsay.simulations.observer.timeline.State;
 import hearsay.simulations.world.WorldPlan;
 import java.util.Optional;
 

@@ -3,7 +3,7 @@ package hearsay.simulations.answer;
 import hearsay.gossip.version.Release;
 import hearsay.gossip.version.SnapshotFormat;
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.fault.Fault;
+import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.world.NodeOverrides;
 import hearsay.simulations.world.Origin;

@@ -1,9 +1,9 @@
 package hearsay.simulations.answer;
 
-import hearsay.simulations.eventlog.PlatformEvents.Cause;
-import hearsay.simulations.eventlog.VoteDenialText;
-import hearsay.simulations.text.Durations;
-import hearsay.simulations.timeline.State;
+import hearsay.simulations.observer.eventlog.PlatformEvents.Cause;
+import hearsay.simulations.observer.eventlog.VoteDenialText;
+import hearsay.simulations.faults.text.Durations;
+import hearsay.simulations.observer.timeline.State;
 import java.time.Duration;
 import java.util.Locale;
 

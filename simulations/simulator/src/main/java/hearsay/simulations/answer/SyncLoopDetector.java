@@ -2,10 +2,10 @@ package hearsay.simulations.answer;
 
 import hearsay.simulations.check.History;
 import hearsay.simulations.check.Operation;
-import hearsay.simulations.fault.Fault;
+import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.timeline.State;
-import hearsay.simulations.timeline.Transfers;
+import hearsay.simulations.observer.timeline.State;
+import hearsay.simulations.observer.timeline.Transfers;
 import hearsay.simulations.world.DataPlan;
 import hearsay.simulations.world.WorldPlan;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package hearsay.simulations.answer;
 
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.faults.text.Durations;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package hearsay.simulations.binary;
 
-import hearsay.simulations.serverlog.LoggedLine;
+import hearsay.simulations.observer.serverlog.LoggedLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package hearsay.simulations.binary;
 import hearsay.gossip.bus.BusMessage;
 import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.gossip.model.NodeId;
-import hearsay.simulations.serverlog.ClusterLogParser;
+import hearsay.simulations.observer.serverlog.ClusterLogParser;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Matcher;

@@ -2,8 +2,8 @@ package hearsay.simulations.binary;
 
 import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.gossip.model.NodeFlags;
-import hearsay.simulations.serverlog.SentinelLine;
-import hearsay.simulations.status.MonitoredMaster;
+import hearsay.simulations.observer.serverlog.SentinelLine;
+import hearsay.simulations.observer.status.MonitoredMaster;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

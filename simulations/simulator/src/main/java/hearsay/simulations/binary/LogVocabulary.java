@@ -1,11 +1,11 @@
 package hearsay.simulations.binary;
 
-import hearsay.simulations.eventlog.EventNames;
-import hearsay.simulations.serverlog.ClusterLogParser;
-import hearsay.simulations.serverlog.SentinelLine;
-import hearsay.simulations.serverlog.SentinelLogParser;
-import hearsay.simulations.serverlog.ServerEvent;
-import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.observer.eventlog.EventNames;
+import hearsay.simulations.observer.serverlog.ClusterLogParser;
+import hearsay.simulations.observer.serverlog.SentinelLine;
+import hearsay.simulations.observer.serverlog.SentinelLogParser;
+import hearsay.simulations.observer.serverlog.ServerEvent;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import hearsay.gossip.member.NodesConf;
 import hearsay.gossip.model.NodeFlags;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.SlotSet;
-import hearsay.simulations.status.ClusterStatus;
+import hearsay.simulations.observer.status.ClusterStatus;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -2,12 +2,12 @@ package hearsay.simulations.binary;
 
 import hearsay.client.connection.Reply;
 import hearsay.gossip.model.NodeId;
-import hearsay.simulations.status.ClusterStatus;
-import hearsay.simulations.status.DetailedStatus;
-import hearsay.simulations.status.DetailedStatus.Instances;
-import hearsay.simulations.status.KeyspaceInfo;
-import hearsay.simulations.status.MonitoredMaster;
-import hearsay.simulations.status.ShardList;
+import hearsay.simulations.observer.status.ClusterStatus;
+import hearsay.simulations.observer.status.DetailedStatus;
+import hearsay.simulations.observer.status.DetailedStatus.Instances;
+import hearsay.simulations.observer.status.KeyspaceInfo;
+import hearsay.simulations.observer.status.MonitoredMaster;
+import hearsay.simulations.observer.status.ShardList;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package hearsay.simulations.binary;
 
-import hearsay.simulations.eventlog.EventLog;
+import hearsay.simulations.observer.eventlog.EventLog;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import hearsay.gossip.model.Address;
 import hearsay.gossip.model.NodeId;
 import hearsay.node.link.LinkListener;
 import hearsay.sentinel.model.Milestone;
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

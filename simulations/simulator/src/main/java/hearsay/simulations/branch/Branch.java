@@ -1,7 +1,7 @@
 package hearsay.simulations.branch;
 
-import hearsay.simulations.fault.Quantities;
-import hearsay.simulations.fault.ScheduledFault;
+import hearsay.simulations.faults.fault.Quantities;
+import hearsay.simulations.faults.fault.ScheduledFault;
 import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.ResultPair;
 import hearsay.simulations.scenario.RunPlan;
@@ -11,7 +11,7 @@ import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioFile;
 import hearsay.simulations.scenario.ScenarioRun;
 import hearsay.simulations.syntax.InvalidScenarioException;
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.faults.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

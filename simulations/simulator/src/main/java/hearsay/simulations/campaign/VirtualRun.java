@@ -2,7 +2,7 @@ package hearsay.simulations.campaign;
 
 import hearsay.node.fault.CommandLog;
 import hearsay.node.fault.LoggedCommand;
-import hearsay.simulations.fault.ClientFaultSyntax;
+import hearsay.simulations.faults.fault.ClientFaultSyntax;
 import hearsay.simulations.scenario.RunResult;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package hearsay.simulations.check;
 
 import hearsay.simulations.check.Incidents.Incident;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;

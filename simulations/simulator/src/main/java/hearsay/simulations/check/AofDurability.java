@@ -1,8 +1,8 @@
 package hearsay.simulations.check;
 
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.status.Durability;
-import hearsay.simulations.status.InspectedNode;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.status.Durability;
+import hearsay.simulations.observer.status.InspectedNode;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

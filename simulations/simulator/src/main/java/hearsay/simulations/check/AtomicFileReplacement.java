@@ -1,12 +1,12 @@
 package hearsay.simulations.check;
 
 import hearsay.gossip.eventlog.ClusterLogEvent;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.MemberEvent;
-import hearsay.simulations.eventlog.WorldEvent;
-import hearsay.simulations.serverlog.IncompatibleSnapshotMatcher;
-import hearsay.simulations.serverlog.ServerEvent;
-import hearsay.simulations.testbed.Fact;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.MemberEvent;
+import hearsay.simulations.observer.eventlog.WorldEvent;
+import hearsay.simulations.observer.serverlog.IncompatibleSnapshotMatcher;
+import hearsay.simulations.observer.serverlog.ServerEvent;
+import hearsay.simulations.faults.testbed.Fact;
 import java.util.HashSet;
 import java.util.Set;
 

@@ -1,7 +1,7 @@
 package hearsay.simulations.check;
 
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.serverlog.ServerEvent;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.serverlog.ServerEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

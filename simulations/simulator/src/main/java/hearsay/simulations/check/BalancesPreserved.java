@@ -1,7 +1,7 @@
 package hearsay.simulations.check;
 
 import hearsay.simulations.check.RedisReply.Numbers;
-import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;

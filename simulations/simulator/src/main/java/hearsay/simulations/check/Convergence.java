@@ -3,7 +3,7 @@ package hearsay.simulations.check;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.Slot;
 import hearsay.gossip.model.SlotSet;
-import hearsay.simulations.status.InspectedNode;
+import hearsay.simulations.observer.status.InspectedNode;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package hearsay.simulations.check;
 
-import hearsay.simulations.status.InspectedNode;
+import hearsay.simulations.observer.status.InspectedNode;
 import java.util.TreeMap;
 
 /// Checks that no two masters have the same config epoch once the cluster is quiescent.

@@ -3,9 +3,9 @@ package hearsay.simulations.check;
 import hearsay.gossip.bus.BusMessage;
 import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.gossip.model.NodeId;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.MemberEvent;
-import hearsay.simulations.status.InspectedNode;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.MemberEvent;
+import hearsay.simulations.observer.status.InspectedNode;
 import java.util.HashMap;
 import java.util.Map;
 

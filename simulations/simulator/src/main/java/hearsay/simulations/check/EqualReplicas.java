@@ -1,7 +1,7 @@
 package hearsay.simulations.check;
 
 import hearsay.gossip.model.NodeId;
-import hearsay.simulations.status.InspectedNode;
+import hearsay.simulations.observer.status.InspectedNode;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

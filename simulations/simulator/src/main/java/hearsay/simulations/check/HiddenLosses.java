@@ -1,10 +1,10 @@
 package hearsay.simulations.check;
 
 import hearsay.simulations.check.RedisReply.Number;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.WorldEvent;
-import hearsay.simulations.serverlog.ServerEvent;
-import hearsay.simulations.status.Durability.PersistenceMode;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.WorldEvent;
+import hearsay.simulations.observer.serverlog.ServerEvent;
+import hearsay.simulations.observer.status.Durability.PersistenceMode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package hearsay.simulations.check;
 
 import hearsay.gossip.bus.BusMessage;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.ScenarioClock;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package hearsay.simulations.check;
 
-import hearsay.simulations.eventlog.ScenarioClock;
-import hearsay.simulations.fault.Fault;
-import hearsay.simulations.status.Durability;
-import hearsay.simulations.status.InspectedNode;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
+import hearsay.simulations.faults.fault.Fault;
+import hearsay.simulations.observer.status.Durability;
+import hearsay.simulations.observer.status.InspectedNode;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.SentinelPlan;
 import hearsay.simulations.world.World;

@@ -2,11 +2,11 @@ package hearsay.simulations.check;
 
 import hearsay.gossip.bus.BusMessage;
 import hearsay.simulations.check.InvariantCheck.EventKind;
-import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.network.Tap;
-import hearsay.simulations.status.Observation;
-import hearsay.simulations.status.Observer;
-import hearsay.simulations.testbed.Fact;
+import hearsay.simulations.observer.status.Observation;
+import hearsay.simulations.observer.status.Observer;
+import hearsay.simulations.faults.testbed.Fact;
 import hearsay.simulations.world.World;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package hearsay.simulations.check;
 
-import hearsay.simulations.status.Observation;
+import hearsay.simulations.observer.status.Observation;
 import hearsay.simulations.world.WorldPlan;
 import java.util.LinkedHashMap;
 import java.util.List;

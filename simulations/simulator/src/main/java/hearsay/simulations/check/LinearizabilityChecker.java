@@ -1,7 +1,7 @@
 package hearsay.simulations.check;
 
 import hearsay.simulations.column.Selection;
-import hearsay.simulations.eventlog.ScenarioClock;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

@@ -1,6 +1,6 @@
 package hearsay.simulations.check;
 
-import hearsay.simulations.statistics.Sample;
+import hearsay.simulations.console.statistics.Sample;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package hearsay.simulations.check;
 
 import hearsay.gossip.model.NodeFlags;
 import hearsay.gossip.model.NodeId;
-import hearsay.simulations.status.InspectedNode;
+import hearsay.simulations.observer.status.InspectedNode;
 import java.util.List;
 
 /// Decides whether a replica should have replaced a master that has left the cluster for good.

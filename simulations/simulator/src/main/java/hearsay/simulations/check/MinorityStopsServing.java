@@ -3,7 +3,7 @@ package hearsay.simulations.check;
 import hearsay.gossip.bus.BusMessage;
 import hearsay.gossip.model.NodeFlags;
 import hearsay.gossip.model.NodeId;
-import hearsay.simulations.status.InspectedNode;
+import hearsay.simulations.observer.status.InspectedNode;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package hearsay.simulations.check;
 
 import hearsay.simulations.check.RedisReply.Number;
-import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package hearsay.simulations.check;
 
 import hearsay.sentinel.model.Milestone;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.LogLine;
-import hearsay.simulations.eventlog.SentinelMilestoneEvent;
-import hearsay.simulations.eventlog.WorldEvent;
-import hearsay.simulations.serverlog.ServerEvent;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.LogLine;
+import hearsay.simulations.observer.eventlog.SentinelMilestoneEvent;
+import hearsay.simulations.observer.eventlog.WorldEvent;
+import hearsay.simulations.observer.serverlog.ServerEvent;
 import java.util.HashSet;
 import java.util.Set;
 

@@ -1,7 +1,7 @@
 package hearsay.simulations.check;
 
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.serverlog.ServerEvent;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.serverlog.ServerEvent;
 
 /// Checks that no real server crashes or fails an assertion. It is checked in every run with real
 /// servers, and cannot be switched off.

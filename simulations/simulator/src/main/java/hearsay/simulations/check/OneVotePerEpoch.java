@@ -2,8 +2,8 @@ package hearsay.simulations.check;
 
 import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.gossip.eventlog.LoggedNodeName;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.MemberEvent;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.MemberEvent;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -3,7 +3,7 @@ package hearsay.simulations.check;
 import hearsay.node.command.Commands;
 import hearsay.node.dispatch.Flag;
 import hearsay.node.resp.Arguments;
-import hearsay.simulations.testbed.Fact;
+import hearsay.simulations.faults.testbed.Fact;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,9 +1,9 @@
 package hearsay.simulations.check;
 
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.LogLine;
-import hearsay.simulations.eventlog.WorldEvent;
-import hearsay.simulations.serverlog.SentinelLine;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.LogLine;
+import hearsay.simulations.observer.eventlog.WorldEvent;
+import hearsay.simulations.observer.serverlog.SentinelLine;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;

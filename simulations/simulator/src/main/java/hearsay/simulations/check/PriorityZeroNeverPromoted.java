@@ -1,9 +1,9 @@
 package hearsay.simulations.check;
 
 import hearsay.sentinel.model.Milestone;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.SentinelMilestoneEvent;
-import hearsay.simulations.status.InspectedNode;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.SentinelMilestoneEvent;
+import hearsay.simulations.observer.status.InspectedNode;
 import java.util.HashMap;
 import java.util.Map;
 

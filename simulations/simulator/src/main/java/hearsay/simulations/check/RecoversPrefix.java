@@ -1,6 +1,6 @@
 package hearsay.simulations.check;
 
-import hearsay.simulations.status.Durability.PersistenceMode;
+import hearsay.simulations.observer.status.Durability.PersistenceMode;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

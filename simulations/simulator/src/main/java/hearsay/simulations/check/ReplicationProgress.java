@@ -1,8 +1,8 @@
 package hearsay.simulations.check;
 
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.status.InspectedNode;
-import hearsay.simulations.status.ReplicationPosition;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.status.InspectedNode;
+import hearsay.simulations.observer.status.ReplicationPosition;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

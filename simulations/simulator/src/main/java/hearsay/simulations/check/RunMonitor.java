@@ -1,9 +1,9 @@
 package hearsay.simulations.check;
 
-import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.network.Tap;
 import hearsay.simulations.runtime.EventQueue;
-import hearsay.simulations.status.Observation;
+import hearsay.simulations.observer.status.Observation;
 import hearsay.simulations.world.World;
 import java.util.Collection;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package hearsay.simulations.check;
 
 import hearsay.sentinel.model.Milestone;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.SentinelMilestoneEvent;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.SentinelMilestoneEvent;
 import java.util.HashMap;
 import java.util.Map;
 

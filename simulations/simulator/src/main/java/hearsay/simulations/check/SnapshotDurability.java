@@ -1,7 +1,7 @@
 package hearsay.simulations.check;
 
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.status.Durability.PersistenceMode;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.status.Durability.PersistenceMode;
 import java.util.Locale;
 
 /// Checks that a master that is not replaced recovers everything in its last snapshot after a

@@ -1,9 +1,9 @@
 package hearsay.simulations.check;
 
 import hearsay.gossip.eventlog.ClusterLogEvent;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.MemberEvent;
-import hearsay.simulations.status.InspectedNode;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.MemberEvent;
+import hearsay.simulations.observer.status.InspectedNode;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

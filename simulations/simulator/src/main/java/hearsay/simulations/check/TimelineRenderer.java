@@ -1,6 +1,6 @@
 package hearsay.simulations.check;
 
-import hearsay.simulations.eventlog.ScenarioClock;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

@@ -1,12 +1,12 @@
 package hearsay.simulations.check;
 
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.NodeNames;
-import hearsay.simulations.eventlog.PlatformEvents;
-import hearsay.simulations.eventlog.WorldEvent;
-import hearsay.simulations.status.InspectedNode;
-import hearsay.simulations.timeline.Timeline;
-import hearsay.simulations.timeline.Transfers;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.NodeNames;
+import hearsay.simulations.observer.eventlog.PlatformEvents;
+import hearsay.simulations.observer.eventlog.WorldEvent;
+import hearsay.simulations.observer.status.InspectedNode;
+import hearsay.simulations.observer.timeline.Timeline;
+import hearsay.simulations.observer.timeline.Transfers;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package hearsay.simulations.check;
 
-import hearsay.simulations.fault.Quantities;
-import hearsay.simulations.text.ByteSizes;
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.faults.fault.Quantities;
+import hearsay.simulations.faults.text.ByteSizes;
+import hearsay.simulations.faults.text.Durations;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package hearsay.simulations.check;
 
 import hearsay.simulations.check.RedisReply.Number;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.status.InspectedNode;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.status.InspectedNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package hearsay.simulations.check;
 import hearsay.client.demonstration.Breach;
 import hearsay.client.demonstration.Entry;
 import hearsay.client.demonstration.Promise;
-import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -3,7 +3,7 @@ package hearsay.simulations.data;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import hearsay.client.connection.Reply;
-import hearsay.simulations.testbed.ClientConnection;
+import hearsay.simulations.faults.testbed.ClientConnection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

@@ -4,7 +4,7 @@ import static hearsay.simulations.data.Pipeline.bytesOf;
 
 import hearsay.client.connection.Reply;
 import hearsay.simulations.data.Dataset.Kind;
-import hearsay.simulations.testbed.ScenarioTestbed;
+import hearsay.simulations.faults.testbed.ScenarioTestbed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

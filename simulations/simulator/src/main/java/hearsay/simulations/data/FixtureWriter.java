@@ -2,7 +2,7 @@ package hearsay.simulations.data;
 
 import hearsay.client.connection.Reply;
 import hearsay.node.config.ConfigTokenizer;
-import hearsay.simulations.testbed.ScenarioTestbed;
+import hearsay.simulations.faults.testbed.ScenarioTestbed;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -3,8 +3,8 @@ package hearsay.simulations.data;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import hearsay.client.connection.Reply;
-import hearsay.simulations.testbed.Operator;
-import hearsay.simulations.testbed.ScenarioTestbed;
+import hearsay.simulations.faults.testbed.Operator;
+import hearsay.simulations.faults.testbed.ScenarioTestbed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

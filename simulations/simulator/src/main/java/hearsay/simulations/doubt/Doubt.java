@@ -1,7 +1,7 @@
 package hearsay.simulations.doubt;
 
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;

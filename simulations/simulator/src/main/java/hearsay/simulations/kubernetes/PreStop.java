@@ -1,6 +1,6 @@
 package hearsay.simulations.kubernetes;
 
-import hearsay.simulations.fault.ArgumentChecks;
+import hearsay.simulations.faults.fault.ArgumentChecks;
 import java.time.Duration;
 
 /// The preStop hook of a node's container.

@@ -1,7 +1,7 @@
 package hearsay.simulations.kubernetes;
 
-import hearsay.simulations.fault.ArgumentChecks;
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.faults.fault.ArgumentChecks;
+import hearsay.simulations.faults.fault.Quantities;
 import java.time.Duration;
 import java.util.Locale;
 

@@ -1,7 +1,7 @@
 package hearsay.simulations.limit;
 
 import hearsay.simulations.check.Reading;
-import hearsay.simulations.statistics.Sample;
+import hearsay.simulations.console.statistics.Sample;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.regex.MatchResult;

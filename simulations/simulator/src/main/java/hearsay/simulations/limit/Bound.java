@@ -3,7 +3,7 @@ package hearsay.simulations.limit;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Unit;
-import hearsay.simulations.text.Typography;
+import hearsay.simulations.faults.text.Typography;
 import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.regex.Matcher;

@@ -2,8 +2,8 @@ package hearsay.simulations.limit;
 
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Unit;
-import hearsay.simulations.statistics.MedianConfidenceInterval;
-import hearsay.simulations.statistics.Sample;
+import hearsay.simulations.console.statistics.MedianConfidenceInterval;
+import hearsay.simulations.console.statistics.Sample;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.apache.commons.statistics.distribution.TDistribution;

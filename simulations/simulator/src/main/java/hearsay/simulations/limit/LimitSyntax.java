@@ -2,7 +2,7 @@ package hearsay.simulations.limit;
 
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.StandardMetrics;
-import hearsay.simulations.syntax.SpellingSuggester;
+import hearsay.simulations.faults.syntax.SpellingSuggester;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

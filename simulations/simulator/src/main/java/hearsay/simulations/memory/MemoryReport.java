@@ -1,8 +1,8 @@
 package hearsay.simulations.memory;
 
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.eventlog.ScenarioClock;
-import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;

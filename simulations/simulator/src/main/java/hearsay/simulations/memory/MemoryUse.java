@@ -1,6 +1,6 @@
 package hearsay.simulations.memory;
 
-import hearsay.simulations.text.ByteSizes;
+import hearsay.simulations.faults.text.ByteSizes;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.stream.Collectors;

@@ -9,7 +9,7 @@ import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Request;
 import hearsay.simulations.shard.RangeHistory;
 import hearsay.simulations.shard.ServiceHistory;
-import hearsay.simulations.statistics.Sample;
+import hearsay.simulations.console.statistics.Sample;
 import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package hearsay.simulations.metric;
 
-import hearsay.simulations.timeline.State;
-import hearsay.simulations.timeline.Timeline;
+import hearsay.simulations.observer.timeline.State;
+import hearsay.simulations.observer.timeline.Timeline;
 
 /// The two moments that can cut a duration short.
 ///

@@ -6,7 +6,7 @@ import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.StandardMetrics;
 import hearsay.simulations.check.Unit;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.faults.text.Durations;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;

@@ -1,7 +1,7 @@
 package hearsay.simulations.museum;
 
 import hearsay.simulations.check.InvariantResult;
-import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.limit.Judgement;
 import hearsay.simulations.scenario.RunPlan;
 import hearsay.simulations.scenario.RunResult;

@@ -2,7 +2,7 @@ package hearsay.simulations.network;
 
 import hearsay.gossip.bus.BusMessage;
 import hearsay.node.bus.WireSize;
-import hearsay.simulations.protocol.ProtocolMessage;
+import hearsay.simulations.observer.protocol.ProtocolMessage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package hearsay.simulations.network;
 
-import hearsay.simulations.protocol.Wiretap;
+import hearsay.simulations.observer.protocol.Wiretap;
 import hearsay.simulations.runtime.EventQueue;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

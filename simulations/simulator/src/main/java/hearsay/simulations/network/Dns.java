@@ -2,9 +2,9 @@ package hearsay.simulations.network;
 
 import hearsay.node.link.LinkListener;
 import hearsay.node.link.Links;
-import hearsay.simulations.fault.Fault;
+import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.runtime.EventQueue;
-import hearsay.simulations.testbed.Effect;
+import hearsay.simulations.faults.testbed.Effect;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

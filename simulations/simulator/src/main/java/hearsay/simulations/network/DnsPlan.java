@@ -1,6 +1,6 @@
 package hearsay.simulations.network;
 
-import hearsay.simulations.fault.ArgumentChecks;
+import hearsay.simulations.faults.fault.ArgumentChecks;
 import java.time.Duration;
 
 /// The timing of name resolution.

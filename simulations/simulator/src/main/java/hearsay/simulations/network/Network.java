@@ -1,9 +1,9 @@
 package hearsay.simulations.network;
 
 import hearsay.gossip.bus.BusMessage;
-import hearsay.simulations.fault.Latency;
-import hearsay.simulations.fault.LatencySampler;
-import hearsay.simulations.protocol.Wiretap;
+import hearsay.simulations.faults.fault.Latency;
+import hearsay.simulations.faults.fault.LatencySampler;
+import hearsay.simulations.observer.protocol.Wiretap;
 import hearsay.simulations.runtime.EventQueue;
 import java.time.Duration;
 import java.util.ArrayList;

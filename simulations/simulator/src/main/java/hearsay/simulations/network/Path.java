@@ -2,7 +2,7 @@ package hearsay.simulations.network;
 
 import hearsay.gossip.bus.BusMessage;
 import hearsay.node.link.DeclaredTraffic;
-import hearsay.simulations.fault.LatencySampler;
+import hearsay.simulations.faults.fault.LatencySampler;
 import hearsay.simulations.runtime.EventQueue;
 import java.util.ArrayList;
 import java.util.List;

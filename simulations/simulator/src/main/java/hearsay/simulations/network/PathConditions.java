@@ -1,7 +1,7 @@
 package hearsay.simulations.network;
 
-import hearsay.simulations.fault.ArgumentChecks;
-import hearsay.simulations.fault.Latency;
+import hearsay.simulations.faults.fault.ArgumentChecks;
+import hearsay.simulations.faults.fault.Latency;
 import java.time.Duration;
 
 /// The latency, loss and bandwidth of one direction between two machines.

@@ -1,6 +1,6 @@
 package hearsay.simulations.network;
 
-import hearsay.simulations.protocol.Wiretap;
+import hearsay.simulations.observer.protocol.Wiretap;
 import hearsay.simulations.runtime.ScheduledTask;
 import java.util.ArrayDeque;
 import java.util.List;

@@ -2,11 +2,11 @@ package hearsay.simulations.page;
 
 import static hearsay.simulations.page.PageData.time;
 
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.Excerpt;
-import hearsay.simulations.eventlog.NodeNames;
-import hearsay.simulations.eventlog.ScenarioClock;
-import hearsay.simulations.testbed.Fact;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.Excerpt;
+import hearsay.simulations.observer.eventlog.NodeNames;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
+import hearsay.simulations.faults.testbed.Fact;
 import hearsay.simulations.trace.JsonLinesWriter;
 import java.util.ArrayList;
 import java.util.List;

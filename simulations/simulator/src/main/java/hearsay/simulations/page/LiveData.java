@@ -4,11 +4,11 @@ import static hearsay.simulations.page.PageData.time;
 
 import hearsay.simulations.belief.BeliefLog;
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.eventlog.EventLog;
-import hearsay.simulations.eventlog.ScenarioClock;
-import hearsay.simulations.timeline.Timeline;
-import hearsay.simulations.traffic.RecordedMessage;
-import hearsay.simulations.traffic.Traffic;
+import hearsay.simulations.observer.eventlog.EventLog;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
+import hearsay.simulations.observer.timeline.Timeline;
+import hearsay.simulations.observer.traffic.RecordedMessage;
+import hearsay.simulations.observer.traffic.Traffic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

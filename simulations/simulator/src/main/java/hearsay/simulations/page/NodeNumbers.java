@@ -1,7 +1,7 @@
 package hearsay.simulations.page;
 
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

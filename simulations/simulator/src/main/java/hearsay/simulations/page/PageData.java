@@ -2,7 +2,7 @@ package hearsay.simulations.page;
 
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.ProgramVersion;
-import hearsay.simulations.eventlog.ScenarioClock;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
 import java.math.BigDecimal;
 
 /// The data that a page displays.

@@ -3,10 +3,10 @@ package hearsay.simulations.page;
 import static hearsay.simulations.page.PageData.time;
 
 import hearsay.simulations.answer.StateText;
-import hearsay.simulations.eventlog.ScenarioClock;
-import hearsay.simulations.timeline.Span;
-import hearsay.simulations.timeline.StateKind;
-import hearsay.simulations.timeline.Timeline;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
+import hearsay.simulations.observer.timeline.Span;
+import hearsay.simulations.observer.timeline.StateKind;
+import hearsay.simulations.observer.timeline.Timeline;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,15 +1,15 @@
 package hearsay.simulations.page;
 
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.eventlog.ScenarioClock;
-import hearsay.simulations.eventlog.WorldEvent;
-import hearsay.simulations.fault.MessageType;
-import hearsay.simulations.protocol.Occurrence;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
+import hearsay.simulations.observer.eventlog.WorldEvent;
+import hearsay.simulations.faults.fault.MessageType;
+import hearsay.simulations.observer.protocol.Occurrence;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.step.StepFormatter;
 import hearsay.simulations.step.StepReport;
-import hearsay.simulations.syntax.ScenarioSection;
-import hearsay.simulations.traffic.RecordedMessage;
+import hearsay.simulations.faults.syntax.ScenarioSection;
+import hearsay.simulations.observer.traffic.RecordedMessage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,10 +3,10 @@ package hearsay.simulations.page;
 import static hearsay.simulations.page.PageData.time;
 
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.eventlog.ScenarioClock;
-import hearsay.simulations.traffic.MessageContent;
-import hearsay.simulations.traffic.RecordedMessage;
-import hearsay.simulations.traffic.Traffic;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
+import hearsay.simulations.observer.traffic.MessageContent;
+import hearsay.simulations.observer.traffic.RecordedMessage;
+import hearsay.simulations.observer.traffic.Traffic;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

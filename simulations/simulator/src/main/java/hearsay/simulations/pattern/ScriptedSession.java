@@ -11,7 +11,7 @@ import hearsay.client.routing.RedisClient;
 import hearsay.client.routing.RequestFailed;
 import hearsay.client.routing.Session;
 import hearsay.node.config.ConfigTokenizer;
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.faults.fault.Quantities;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.binary.ServerProcess;
 import hearsay.simulations.binary.Workspace;
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.faults.text.Durations;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;

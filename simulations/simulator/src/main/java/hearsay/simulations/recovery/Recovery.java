@@ -1,7 +1,7 @@
 package hearsay.simulations.recovery;
 
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.faults.text.Durations;
 import java.util.Comparator;
 import java.util.Locale;
 

@@ -4,7 +4,7 @@ import static hearsay.simulations.recovery.Series.TICKS_PER_SECOND;
 import static hearsay.simulations.recovery.Series.TICK_NANOS;
 
 import hearsay.simulations.recovery.Recovery.State;
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.faults.text.Durations;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;

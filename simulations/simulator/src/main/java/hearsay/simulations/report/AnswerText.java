@@ -11,7 +11,7 @@ import hearsay.simulations.rerun.SecondRuns;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.text.ControlCharacters;
+import hearsay.simulations.faults.text.ControlCharacters;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package hearsay.simulations.report;
 
 import hearsay.simulations.answer.Answer;
 import hearsay.simulations.branch.Branch;
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.faults.text.Durations;
 import java.util.List;
 
 /// Formats the two runs of a branch side by side.

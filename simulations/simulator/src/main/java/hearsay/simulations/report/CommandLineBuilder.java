@@ -2,7 +2,7 @@ package hearsay.simulations.report;
 
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.world.HeartbeatMode;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package hearsay.simulations.report;
 
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.statistics.Distribution;
-import hearsay.simulations.statistics.Sample;
+import hearsay.simulations.console.statistics.Distribution;
+import hearsay.simulations.console.statistics.Sample;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package hearsay.simulations.report;
 
 import hearsay.node.fault.LoggedCommand;
 import hearsay.simulations.check.Operation;
-import hearsay.simulations.eventlog.ScenarioClock;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
 import java.util.Locale;
 
 /// Formats an operation as one line: invocation and completion time, client, operation, and the

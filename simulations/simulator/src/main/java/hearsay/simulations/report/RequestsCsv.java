@@ -1,7 +1,7 @@
 package hearsay.simulations.report;
 
 import hearsay.simulations.check.Request;
-import hearsay.simulations.eventlog.ScenarioClock;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
 import hearsay.simulations.shard.ServiceHistory;
 import java.io.IOException;
 import java.io.Writer;

@@ -9,7 +9,7 @@ import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Readings;
 import hearsay.simulations.check.Unit;
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.eventlog.ScenarioClock;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
 import hearsay.simulations.page.StepsData;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.runner.VariantResults;
@@ -17,7 +17,7 @@ import hearsay.simulations.scenario.MemoryResults;
 import hearsay.simulations.scenario.RunResult;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.shard.ServiceHistory;
-import hearsay.simulations.timeline.Span;
+import hearsay.simulations.observer.timeline.Span;
 import java.util.List;
 import java.util.Map;
 

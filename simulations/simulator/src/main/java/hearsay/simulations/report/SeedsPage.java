@@ -10,7 +10,7 @@ import hearsay.simulations.page.RunData;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.statistics.Distribution;
+import hearsay.simulations.console.statistics.Distribution;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

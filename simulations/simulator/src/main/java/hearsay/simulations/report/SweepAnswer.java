@@ -20,7 +20,7 @@ import hearsay.simulations.metric.MemoryMetrics;
 import hearsay.simulations.page.Question;
 import hearsay.simulations.runner.Candidate;
 import hearsay.simulations.runner.Results;
-import hearsay.simulations.text.ByteSizes;
+import hearsay.simulations.faults.text.ByteSizes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

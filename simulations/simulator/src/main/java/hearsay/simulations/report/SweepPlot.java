@@ -2,7 +2,7 @@ package hearsay.simulations.report;
 
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.metric.MemoryMetrics;
 import hearsay.simulations.page.Question;
 import hearsay.simulations.runner.Variant;

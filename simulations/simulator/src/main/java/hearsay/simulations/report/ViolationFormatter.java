@@ -1,9 +1,9 @@
 package hearsay.simulations.report;
 
 import hearsay.simulations.check.InvariantResult;
-import hearsay.simulations.eventlog.EventLogFormatter;
-import hearsay.simulations.eventlog.Excerpt;
-import hearsay.simulations.eventlog.ScenarioClock;
+import hearsay.simulations.observer.eventlog.EventLogFormatter;
+import hearsay.simulations.observer.eventlog.Excerpt;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
 import hearsay.simulations.scenario.RunResult;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Suggestion;
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.check.Reading;
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.recovery.Recovery;
 import hearsay.simulations.runner.SeedResult;
 import hearsay.simulations.runner.VariantResults;

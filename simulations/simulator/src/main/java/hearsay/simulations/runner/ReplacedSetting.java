@@ -1,7 +1,7 @@
 package hearsay.simulations.runner;
 
 import hearsay.node.config.ConfigTokenizer;
-import hearsay.simulations.fault.Fault;
+import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package hearsay.simulations.runner;
 
-import hearsay.simulations.fault.Quantities;
-import hearsay.simulations.fault.ScheduledFault;
-import hearsay.simulations.fault.When;
+import hearsay.simulations.faults.fault.Quantities;
+import hearsay.simulations.faults.fault.ScheduledFault;
+import hearsay.simulations.faults.fault.When;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.workload.KeyDistribution;
 import hearsay.simulations.workload.Workload;

@@ -2,10 +2,10 @@ package hearsay.simulations.runner;
 
 import com.typesafe.config.ConfigFactory;
 import hearsay.node.config.Directives;
-import hearsay.simulations.fault.Fault;
-import hearsay.simulations.fault.ScheduledFault;
-import hearsay.simulations.fault.TargetSelector;
-import hearsay.simulations.fault.When;
+import hearsay.simulations.faults.fault.Fault;
+import hearsay.simulations.faults.fault.ScheduledFault;
+import hearsay.simulations.faults.fault.TargetSelector;
+import hearsay.simulations.faults.fault.When;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioKeys;
 import hearsay.simulations.scenario.WorldSettings;

@@ -2,7 +2,7 @@ package hearsay.simulations.scenario;
 
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
-import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.world.Location;
 import hearsay.simulations.world.ObservedNode;
 import hearsay.simulations.world.Original;

@@ -1,7 +1,7 @@
 package hearsay.simulations.scenario;
 
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.fault.Topology;
+import hearsay.simulations.faults.fault.Topology;
 import hearsay.simulations.world.Location;
 import hearsay.simulations.world.ObservedNode;
 import hearsay.simulations.world.Original;

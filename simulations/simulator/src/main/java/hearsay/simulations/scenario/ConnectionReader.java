@@ -1,8 +1,8 @@
 package hearsay.simulations.scenario;
 
 import com.typesafe.config.ConfigUtil;
-import hearsay.simulations.fault.Quantities;
-import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.faults.fault.Quantities;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.workload.ConnectionOptions;
 import hearsay.simulations.workload.ConnectionOptions.Address;
 import hearsay.simulations.workload.LibraryOptions;

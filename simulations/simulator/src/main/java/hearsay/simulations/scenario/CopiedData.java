@@ -2,8 +2,8 @@ package hearsay.simulations.scenario;
 
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
-import hearsay.simulations.fault.Quantities;
-import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.faults.fault.Quantities;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.world.DataInputs;
 import hearsay.simulations.world.DataKey;
 import hearsay.simulations.world.DataPlan;

@@ -1,9 +1,9 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.memory.DataShape;
 import hearsay.simulations.memory.MemoryPlan;
-import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.world.DataPlan;
 import hearsay.simulations.world.DataRates;
 import hearsay.simulations.world.WorldPlan;

@@ -2,7 +2,7 @@ package hearsay.simulations.scenario;
 
 import hearsay.node.config.StockConfig;
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.faults.fault.Quantities;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.nemesis.FaultScheduler;
+import hearsay.simulations.faults.nemesis.FaultScheduler;
 import hearsay.simulations.shard.ShardHistory;
 import java.time.Duration;
 import java.util.function.Supplier;

@@ -1,7 +1,7 @@
 package hearsay.simulations.scenario;
 
 import hearsay.gossip.topology.ClusterPlan;
-import hearsay.simulations.fault.TargetSelector;
+import hearsay.simulations.faults.fault.TargetSelector;
 import hearsay.simulations.world.WorldPlan;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.nemesis.FaultScheduler;
+import hearsay.simulations.faults.nemesis.FaultScheduler;
 import hearsay.simulations.recovery.RecoveryJudge;
 import hearsay.simulations.recovery.Series;
 import java.util.function.BooleanSupplier;

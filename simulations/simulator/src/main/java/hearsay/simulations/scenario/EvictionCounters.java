@@ -1,7 +1,7 @@
 package hearsay.simulations.scenario;
 
 import hearsay.simulations.check.Evictions;
-import hearsay.simulations.fault.Fault;
+import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.HashMap;

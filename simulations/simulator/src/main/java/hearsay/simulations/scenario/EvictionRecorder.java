@@ -6,7 +6,7 @@ import hearsay.node.keyspace.Value;
 import hearsay.simulations.check.Evictions;
 import hearsay.simulations.check.StoredKeys;
 import hearsay.simulations.check.WriteRecorder;
-import hearsay.simulations.status.KeyspaceView;
+import hearsay.simulations.observer.status.KeyspaceView;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.World;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.fault.ScheduledFault;
-import hearsay.simulations.fault.When;
+import hearsay.simulations.faults.fault.ScheduledFault;
+import hearsay.simulations.faults.fault.When;
 import hearsay.simulations.limit.Criteria;
-import hearsay.simulations.status.Observation;
-import hearsay.simulations.status.Observer;
+import hearsay.simulations.observer.status.Observation;
+import hearsay.simulations.observer.status.Observer;
 import hearsay.simulations.step.Step;
 import hearsay.simulations.world.HeartbeatMode;
 import hearsay.simulations.world.WorldPlan;

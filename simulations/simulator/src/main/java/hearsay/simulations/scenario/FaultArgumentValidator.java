@@ -1,8 +1,8 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.syntax.FaultKeywords;
-import hearsay.simulations.syntax.KeywordAliases;
-import hearsay.simulations.syntax.SpellingSuggester;
+import hearsay.simulations.faults.syntax.FaultKeywords;
+import hearsay.simulations.faults.syntax.KeywordAliases;
+import hearsay.simulations.faults.syntax.SpellingSuggester;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package hearsay.simulations.scenario;
 
 import hearsay.simulations.doubt.Doubt.Kind;
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.memory.MemoryModel;
-import hearsay.simulations.text.ByteSizes;
+import hearsay.simulations.faults.text.ByteSizes;
 import hearsay.simulations.world.DataPlan;
 import hearsay.simulations.world.WorldPlan;
 import java.util.List;

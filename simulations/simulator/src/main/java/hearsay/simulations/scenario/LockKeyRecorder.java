@@ -7,7 +7,7 @@ import hearsay.node.keyspace.Keyspace;
 import hearsay.node.keyspace.StringValue;
 import hearsay.simulations.check.KeyLifetime;
 import hearsay.simulations.check.WorkerRecords;
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.World;
 import java.util.HashSet;

@@ -1,10 +1,10 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.fault.ScheduledFault;
-import hearsay.simulations.fault.When;
+import hearsay.simulations.faults.fault.ScheduledFault;
+import hearsay.simulations.faults.fault.When;
 import hearsay.simulations.syntax.InvalidScenarioException;
-import hearsay.simulations.text.ByteSizes;
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.faults.text.ByteSizes;
+import hearsay.simulations.faults.text.Durations;
 import hearsay.simulations.workload.Workload;
 import java.time.Duration;
 import java.util.List;

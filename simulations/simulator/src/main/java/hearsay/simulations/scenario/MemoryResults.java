@@ -2,13 +2,13 @@ package hearsay.simulations.scenario;
 
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.memory.MemoryModel;
 import hearsay.simulations.memory.MemoryPlan;
 import hearsay.simulations.memory.MemoryReport;
 import hearsay.simulations.metric.MemoryMetrics;
-import hearsay.simulations.text.ByteSizes;
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.faults.text.ByteSizes;
+import hearsay.simulations.faults.text.Durations;
 import hearsay.simulations.world.DataPlan;
 import hearsay.simulations.world.DataRates;
 import hearsay.simulations.world.WorldPlan;

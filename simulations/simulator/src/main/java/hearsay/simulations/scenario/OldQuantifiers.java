@@ -2,11 +2,11 @@ package hearsay.simulations.scenario;
 
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import hearsay.simulations.fault.Fault;
-import hearsay.simulations.fault.ScheduledFault;
-import hearsay.simulations.fault.TargetSelector;
-import hearsay.simulations.fault.TargetSelector.Role;
-import hearsay.simulations.fault.When;
+import hearsay.simulations.faults.fault.Fault;
+import hearsay.simulations.faults.fault.ScheduledFault;
+import hearsay.simulations.faults.fault.TargetSelector;
+import hearsay.simulations.faults.fault.TargetSelector.Role;
+import hearsay.simulations.faults.fault.When;
 import hearsay.simulations.step.NodeFilter;
 import hearsay.simulations.step.OccurrencePattern;
 import hearsay.simulations.step.Step;

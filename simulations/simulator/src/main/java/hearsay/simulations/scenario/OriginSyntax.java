@@ -1,7 +1,7 @@
 package hearsay.simulations.scenario;
 
 import com.typesafe.config.ConfigUtil;
-import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.world.Origin;
 import hearsay.simulations.world.WorldConfig;
 import java.util.ArrayList;

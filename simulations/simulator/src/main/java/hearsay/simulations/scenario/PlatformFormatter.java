@@ -1,7 +1,7 @@
 package hearsay.simulations.scenario;
 
 import com.typesafe.config.ConfigUtil;
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.kubernetes.DisruptionBudget;
 import hearsay.simulations.kubernetes.KubernetesPlan;
 import hearsay.simulations.kubernetes.PreStop;
@@ -9,7 +9,7 @@ import hearsay.simulations.kubernetes.Probe;
 import hearsay.simulations.memory.DataShape;
 import hearsay.simulations.memory.MemoryPlan;
 import hearsay.simulations.network.DnsPlan;
-import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.world.DataPlan;
 import hearsay.simulations.world.Platform;
 import java.time.Duration;

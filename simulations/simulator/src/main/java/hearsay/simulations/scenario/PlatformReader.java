@@ -1,12 +1,12 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.kubernetes.DisruptionBudget;
 import hearsay.simulations.kubernetes.KubernetesPlan;
 import hearsay.simulations.kubernetes.PreStop;
 import hearsay.simulations.kubernetes.Probe;
 import hearsay.simulations.network.DnsPlan;
-import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.world.DataPlan;
 import hearsay.simulations.world.Platform;
 import hearsay.simulations.world.WorldPlan;

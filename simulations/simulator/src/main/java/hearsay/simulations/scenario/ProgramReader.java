@@ -2,10 +2,10 @@ package hearsay.simulations.scenario;
 
 import com.typesafe.config.ConfigUtil;
 import hearsay.client.demonstration.Demonstration;
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.pattern.Demonstrations;
 import hearsay.simulations.runtime.SocketGuard;
-import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.workload.Program;
 import hearsay.simulations.workload.SandboxLocator;
 import hearsay.simulations.world.WorldPlan;

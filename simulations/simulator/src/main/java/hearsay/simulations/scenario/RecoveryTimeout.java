@@ -1,12 +1,12 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.fault.Fault;
+import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.kubernetes.KubernetesPlan;
-import hearsay.simulations.nemesis.FaultScheduler;
+import hearsay.simulations.faults.nemesis.FaultScheduler;
 import hearsay.simulations.shard.ShardHistory;
 import hearsay.simulations.shard.ShardHistory.Vacancy;
-import hearsay.simulations.timeline.State;
-import hearsay.simulations.timeline.Timeline;
+import hearsay.simulations.observer.timeline.State;
+import hearsay.simulations.observer.timeline.Timeline;
 import hearsay.simulations.workload.ConnectionOptions;
 import hearsay.simulations.workload.LibraryOptions;
 import hearsay.simulations.workload.Workload;

@@ -1,7 +1,7 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.fault.Quantities;
-import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.faults.fault.Quantities;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.workload.ConnectionOptions;
 import hearsay.simulations.workload.RetryOptions;
 import java.time.Duration;

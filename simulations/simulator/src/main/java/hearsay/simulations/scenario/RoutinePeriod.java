@@ -1,6 +1,6 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.fault.When;
+import hearsay.simulations.faults.fault.When;
 import java.time.Duration;
 import java.util.Comparator;
 

@@ -1,8 +1,8 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.fault.Quantities;
-import hearsay.simulations.fault.ScheduledFault;
-import hearsay.simulations.fault.When;
+import hearsay.simulations.faults.fault.Quantities;
+import hearsay.simulations.faults.fault.ScheduledFault;
+import hearsay.simulations.faults.fault.When;
 import java.time.Duration;
 import java.util.List;
 

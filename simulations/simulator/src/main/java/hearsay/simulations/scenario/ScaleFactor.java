@@ -1,7 +1,7 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.fault.Fault;
-import hearsay.simulations.fault.ScheduledFault;
+import hearsay.simulations.faults.fault.Fault;
+import hearsay.simulations.faults.fault.ScheduledFault;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.metric.ScaledMetrics;
 import hearsay.simulations.syntax.InvalidScenarioException;

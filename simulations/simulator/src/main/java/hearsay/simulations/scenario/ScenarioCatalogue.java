@@ -4,9 +4,9 @@ import static hearsay.simulations.scenario.BuiltInSources.DIRECTORY;
 import static hearsay.simulations.scenario.BuiltInSources.SUFFIX;
 
 import hearsay.simulations.syntax.InvalidScenarioException;
-import hearsay.simulations.syntax.SpellingSuggester;
-import hearsay.simulations.text.InputException;
-import hearsay.simulations.text.TextFileReader;
+import hearsay.simulations.faults.syntax.SpellingSuggester;
+import hearsay.simulations.faults.text.InputException;
+import hearsay.simulations.faults.text.TextFileReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -7,7 +7,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
-import hearsay.simulations.syntax.ScenarioErrors;
+import hearsay.simulations.faults.syntax.ScenarioErrors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

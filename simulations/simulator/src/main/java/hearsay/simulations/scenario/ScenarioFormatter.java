@@ -2,10 +2,10 @@ package hearsay.simulations.scenario;
 
 import com.typesafe.config.ConfigUtil;
 import hearsay.simulations.check.Invariants;
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.step.StepFormatter;
-import hearsay.simulations.syntax.FaultFormatter;
-import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.faults.syntax.FaultFormatter;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.workload.Workload;
 import hearsay.simulations.world.Layout;
 import hearsay.simulations.world.Location;

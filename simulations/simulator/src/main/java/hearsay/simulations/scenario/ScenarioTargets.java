@@ -1,8 +1,8 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.protocol.FieldType;
-import hearsay.simulations.syntax.FaultKeywords;
-import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.observer.protocol.FieldType;
+import hearsay.simulations.faults.syntax.FaultKeywords;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.world.Original;
 import java.util.List;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.fault.ArgumentChecks;
-import hearsay.simulations.fault.Quantities;
-import hearsay.simulations.fault.ScheduledFault;
-import hearsay.simulations.nemesis.FaultScheduler;
+import hearsay.simulations.faults.fault.ArgumentChecks;
+import hearsay.simulations.faults.fault.Quantities;
+import hearsay.simulations.faults.fault.ScheduledFault;
+import hearsay.simulations.faults.nemesis.FaultScheduler;
 import hearsay.simulations.syntax.InvalidScenarioException;
-import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.world.WorldAge;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,13 +2,13 @@ package hearsay.simulations.scenario;
 
 import hearsay.simulations.check.MetricId;
 import hearsay.simulations.doubt.Doubt;
-import hearsay.simulations.fault.ScheduledFault;
-import hearsay.simulations.fault.TargetSelector;
-import hearsay.simulations.fault.When;
+import hearsay.simulations.faults.fault.ScheduledFault;
+import hearsay.simulations.faults.fault.TargetSelector;
+import hearsay.simulations.faults.fault.When;
 import hearsay.simulations.limit.Criteria;
 import hearsay.simulations.limit.Limit;
 import hearsay.simulations.syntax.InvalidScenarioException;
-import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.world.ObservedNode;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package hearsay.simulations.scenario;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.world.DataKey;
 import java.util.Map;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package hearsay.simulations.scenario;
 
 import hearsay.gossip.version.Difference;
 import hearsay.simulations.doubt.Doubt.Kind;
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.world.DataPlan;
 import hearsay.simulations.world.DataRates;
 import hearsay.simulations.world.FullSyncTime;

@@ -1,11 +1,11 @@
 package hearsay.simulations.scenario;
 
 import com.typesafe.config.ConfigOriginFactory;
-import hearsay.simulations.fault.Quantities;
-import hearsay.simulations.fault.TargetSelectorText;
-import hearsay.simulations.syntax.FaultKeywords;
-import hearsay.simulations.syntax.HoconLimits;
-import hearsay.simulations.syntax.ScenarioErrors;
+import hearsay.simulations.faults.fault.Quantities;
+import hearsay.simulations.faults.fault.TargetSelectorText;
+import hearsay.simulations.faults.syntax.FaultKeywords;
+import hearsay.simulations.faults.syntax.HoconLimits;
+import hearsay.simulations.faults.syntax.ScenarioErrors;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

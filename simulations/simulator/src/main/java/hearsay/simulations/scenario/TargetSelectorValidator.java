@@ -1,8 +1,8 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.fault.TargetSelector;
-import hearsay.simulations.fault.TargetSelectorText;
-import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.faults.fault.TargetSelector;
+import hearsay.simulations.faults.fault.TargetSelectorText;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.world.SentinelPlan;
 import hearsay.simulations.world.WorldPlan;
 import java.util.List;

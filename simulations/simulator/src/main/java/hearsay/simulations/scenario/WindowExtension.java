@@ -1,12 +1,12 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.fault.Fault;
-import hearsay.simulations.nemesis.FaultScheduler;
-import hearsay.simulations.nemesis.FaultScheduler.Attempt;
-import hearsay.simulations.testbed.OperationState;
-import hearsay.simulations.timeline.Span;
-import hearsay.simulations.timeline.State;
-import hearsay.simulations.timeline.Timeline;
+import hearsay.simulations.faults.fault.Fault;
+import hearsay.simulations.faults.nemesis.FaultScheduler;
+import hearsay.simulations.faults.nemesis.FaultScheduler.Attempt;
+import hearsay.simulations.faults.testbed.OperationState;
+import hearsay.simulations.observer.timeline.Span;
+import hearsay.simulations.observer.timeline.State;
+import hearsay.simulations.observer.timeline.Timeline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

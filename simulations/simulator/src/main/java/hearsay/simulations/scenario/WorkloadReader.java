@@ -1,9 +1,9 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.pattern.Demonstrations;
-import hearsay.simulations.syntax.ScenarioSection;
-import hearsay.simulations.syntax.SpellingSuggester;
+import hearsay.simulations.faults.syntax.ScenarioSection;
+import hearsay.simulations.faults.syntax.SpellingSuggester;
 import hearsay.simulations.workload.KeyDistribution;
 import hearsay.simulations.workload.RateChange;
 import hearsay.simulations.workload.Workload;

@@ -1,12 +1,12 @@
 package hearsay.simulations.scenario;
 
 import hearsay.node.proxy.OldConnections;
-import hearsay.simulations.fault.Latency;
-import hearsay.simulations.fault.Quantities;
-import hearsay.simulations.fault.Topology;
+import hearsay.simulations.faults.fault.Latency;
+import hearsay.simulations.faults.fault.Quantities;
+import hearsay.simulations.faults.fault.Topology;
 import hearsay.simulations.scenario.ClusterReader.SentinelGroup;
-import hearsay.simulations.syntax.ScenarioSection;
-import hearsay.simulations.syntax.VersionParser;
+import hearsay.simulations.faults.syntax.ScenarioSection;
+import hearsay.simulations.faults.syntax.VersionParser;
 import hearsay.simulations.world.Hardware;
 import hearsay.simulations.world.HeartbeatMode;
 import hearsay.simulations.world.Layout;

@@ -1,6 +1,6 @@
 package hearsay.simulations.scenario;
 
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.world.DataPlan;
 import hearsay.simulations.world.FullSyncTime;
 import hearsay.simulations.world.WorldPlan;

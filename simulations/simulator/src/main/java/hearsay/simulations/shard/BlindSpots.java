@@ -2,8 +2,8 @@ package hearsay.simulations.shard;
 
 import hearsay.node.fault.ClientFaultRule;
 import hearsay.simulations.check.Request;
-import hearsay.simulations.nemesis.FaultScheduler;
-import hearsay.simulations.nemesis.FaultScheduler.Attempt;
+import hearsay.simulations.faults.nemesis.FaultScheduler;
+import hearsay.simulations.faults.nemesis.FaultScheduler.Attempt;
 import hearsay.simulations.shard.ServiceEffect.Delays;
 import hearsay.simulations.shard.ServiceEffect.HitsRequests;
 import hearsay.simulations.shard.ServiceEffect.Isolates;

@@ -2,8 +2,8 @@ package hearsay.simulations.shard;
 
 import hearsay.simulations.check.Reading;
 import hearsay.simulations.check.Request;
-import hearsay.simulations.timeline.Span;
-import hearsay.simulations.timeline.State;
+import hearsay.simulations.observer.timeline.Span;
+import hearsay.simulations.observer.timeline.State;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,14 +1,14 @@
 package hearsay.simulations.shard;
 
 import hearsay.node.server.Conditions.Condition;
-import hearsay.simulations.nemesis.FaultScheduler;
-import hearsay.simulations.nemesis.FaultScheduler.Attempt;
+import hearsay.simulations.faults.nemesis.FaultScheduler;
+import hearsay.simulations.faults.nemesis.FaultScheduler.Attempt;
 import hearsay.simulations.shard.ServiceEffect.HitsRequests;
 import hearsay.simulations.shard.ServiceEffect.Isolates;
 import hearsay.simulations.shard.ServiceEffect.Plain;
-import hearsay.simulations.timeline.Span;
-import hearsay.simulations.timeline.State;
-import hearsay.simulations.timeline.Timeline;
+import hearsay.simulations.observer.timeline.Span;
+import hearsay.simulations.observer.timeline.State;
+import hearsay.simulations.observer.timeline.Timeline;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.WorldPlan;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package hearsay.simulations.shard;
 
 import hearsay.simulations.shard.NodeObstacles.Obstacle;
-import hearsay.simulations.timeline.Span;
+import hearsay.simulations.observer.timeline.Span;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -2,12 +2,12 @@ package hearsay.simulations.shard;
 
 import hearsay.node.fault.ClientFaultRule;
 import hearsay.simulations.check.Request;
-import hearsay.simulations.nemesis.FaultScheduler;
+import hearsay.simulations.faults.nemesis.FaultScheduler;
 import hearsay.simulations.shard.ServiceEffect.HitsRequests;
 import hearsay.simulations.shard.ShardHistory.Vacancy;
-import hearsay.simulations.timeline.Span;
-import hearsay.simulations.timeline.State;
-import hearsay.simulations.timeline.Timeline;
+import hearsay.simulations.observer.timeline.Span;
+import hearsay.simulations.observer.timeline.State;
+import hearsay.simulations.observer.timeline.Timeline;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

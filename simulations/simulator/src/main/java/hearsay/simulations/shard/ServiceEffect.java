@@ -2,9 +2,9 @@ package hearsay.simulations.shard;
 
 import hearsay.node.fault.ClientFaultRule;
 import hearsay.node.fault.CommandFilter;
-import hearsay.simulations.fault.Fault;
-import hearsay.simulations.fault.Fault.Partition;
-import hearsay.simulations.nemesis.FaultScheduler;
+import hearsay.simulations.faults.fault.Fault;
+import hearsay.simulations.faults.fault.Fault.Partition;
+import hearsay.simulations.faults.nemesis.FaultScheduler;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 

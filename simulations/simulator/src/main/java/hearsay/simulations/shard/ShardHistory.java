@@ -3,7 +3,7 @@ package hearsay.simulations.shard;
 import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.routing.HashSlot;
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.eventlog.ScenarioClock;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
 import hearsay.simulations.world.WorldPlan;
 import java.util.Comparator;
 import java.util.List;

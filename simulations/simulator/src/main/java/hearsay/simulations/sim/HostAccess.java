@@ -1,6 +1,6 @@
 package hearsay.simulations.sim;
 
-import hearsay.simulations.fault.Fault;
+import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.pattern.ScriptedSession;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.world.WorldPlan;

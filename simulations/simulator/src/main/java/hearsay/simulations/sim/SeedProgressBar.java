@@ -3,7 +3,7 @@ package hearsay.simulations.sim;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.console.TerminalWriter;
 import hearsay.simulations.runner.SeedResult;
-import hearsay.simulations.text.ControlCharacters;
+import hearsay.simulations.faults.text.ControlCharacters;
 import java.io.PrintWriter;
 import java.util.concurrent.atomic.AtomicInteger;
 import me.tongfei.progressbar.ProgressBar;

@@ -1,7 +1,7 @@
 package hearsay.simulations.simulated;
 
 import hearsay.simulations.network.NetworkRoute;
-import hearsay.simulations.testbed.Cut;
+import hearsay.simulations.faults.testbed.Cut;
 import hearsay.simulations.world.ManagedService;
 import hearsay.simulations.world.World;
 import java.util.LinkedHashMap;

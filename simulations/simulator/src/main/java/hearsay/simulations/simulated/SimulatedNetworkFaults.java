@@ -1,16 +1,16 @@
 package hearsay.simulations.simulated;
 
-import hearsay.simulations.fault.Fault;
+import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.network.ActiveNetworkFault;
 import hearsay.simulations.network.NetworkRoute;
 import hearsay.simulations.network.TrafficCount.Kind;
-import hearsay.simulations.testbed.Cut;
-import hearsay.simulations.testbed.Effect;
-import hearsay.simulations.testbed.LinkCondition;
-import hearsay.simulations.testbed.Network;
-import hearsay.simulations.testbed.NoHits;
-import hearsay.simulations.testbed.Route;
-import hearsay.simulations.testbed.Target;
+import hearsay.simulations.faults.testbed.Cut;
+import hearsay.simulations.faults.testbed.Effect;
+import hearsay.simulations.faults.testbed.LinkCondition;
+import hearsay.simulations.faults.testbed.Network;
+import hearsay.simulations.faults.testbed.NoHits;
+import hearsay.simulations.faults.testbed.Route;
+import hearsay.simulations.faults.testbed.Target;
 import hearsay.simulations.world.World;
 import java.util.List;
 

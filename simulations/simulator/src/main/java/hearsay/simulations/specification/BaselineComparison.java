@@ -5,7 +5,7 @@ import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.specification.CheckCounts.Check;
 import hearsay.simulations.specification.CheckCounts.Count;
 import hearsay.simulations.specification.CheckCounts.Kind;
-import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

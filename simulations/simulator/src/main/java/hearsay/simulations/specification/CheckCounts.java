@@ -7,7 +7,7 @@ import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Invariants;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.serverlog.LoggedLine;
+import hearsay.simulations.observer.serverlog.LoggedLine;
 import hearsay.simulations.step.Step;
 import hearsay.simulations.step.StepReport;
 import java.util.Comparator;

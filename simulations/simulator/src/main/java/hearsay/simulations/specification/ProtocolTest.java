@@ -5,7 +5,7 @@ import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.step.Step;
 import hearsay.simulations.syntax.InvalidScenarioException;
-import hearsay.simulations.syntax.SpellingSuggester;
+import hearsay.simulations.faults.syntax.SpellingSuggester;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;

@@ -13,7 +13,7 @@ import hearsay.simulations.page.AnswerData;
 import hearsay.simulations.page.PageData;
 import hearsay.simulations.specification.BaselineComparison.Change;
 import hearsay.simulations.specification.RuleResult.Status;
-import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.world.RulesPlan;
 import java.util.ArrayList;
 import java.util.Comparator;

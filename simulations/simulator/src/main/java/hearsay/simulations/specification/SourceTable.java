@@ -5,7 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.scenario.ResourceDirectory;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,11 +1,11 @@
 package hearsay.simulations.step;
 
 import hearsay.client.connection.Reply;
-import hearsay.simulations.nemesis.FaultScheduler;
-import hearsay.simulations.protocol.Participants;
+import hearsay.simulations.faults.nemesis.FaultScheduler;
+import hearsay.simulations.observer.protocol.Participants;
 import hearsay.simulations.step.StepReport.Result;
 import hearsay.simulations.step.StepReport.Status;
-import hearsay.simulations.text.CommandRedactor;
+import hearsay.simulations.faults.text.CommandRedactor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,10 +2,10 @@ package hearsay.simulations.step;
 
 import hearsay.gossip.model.SlotSet;
 import hearsay.node.keyspace.Glob;
-import hearsay.simulations.fault.Fault;
-import hearsay.simulations.protocol.FieldType;
-import hearsay.simulations.protocol.Occurrence;
-import hearsay.simulations.syntax.SpellingSuggester;
+import hearsay.simulations.faults.fault.Fault;
+import hearsay.simulations.observer.protocol.FieldType;
+import hearsay.simulations.observer.protocol.Occurrence;
+import hearsay.simulations.faults.syntax.SpellingSuggester;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

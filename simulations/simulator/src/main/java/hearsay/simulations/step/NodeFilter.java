@@ -1,9 +1,9 @@
 package hearsay.simulations.step;
 
-import hearsay.simulations.fault.TargetSelector;
-import hearsay.simulations.fault.TargetSelector.ReplicaOf.Rank;
-import hearsay.simulations.fault.TargetSelectorText;
-import hearsay.simulations.testbed.ScenarioTestbed;
+import hearsay.simulations.faults.fault.TargetSelector;
+import hearsay.simulations.faults.fault.TargetSelector.ReplicaOf.Rank;
+import hearsay.simulations.faults.fault.TargetSelectorText;
+import hearsay.simulations.faults.testbed.ScenarioTestbed;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;

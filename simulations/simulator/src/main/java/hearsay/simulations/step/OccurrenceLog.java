@@ -1,8 +1,8 @@
 package hearsay.simulations.step;
 
-import hearsay.simulations.fault.MessageType;
-import hearsay.simulations.protocol.Occurrence;
-import hearsay.simulations.protocol.ProtocolEvents;
+import hearsay.simulations.faults.fault.MessageType;
+import hearsay.simulations.observer.protocol.Occurrence;
+import hearsay.simulations.observer.protocol.ProtocolEvents;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

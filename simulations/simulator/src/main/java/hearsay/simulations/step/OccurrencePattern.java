@@ -1,8 +1,8 @@
 package hearsay.simulations.step;
 
-import hearsay.simulations.fault.MessageType;
-import hearsay.simulations.protocol.FieldType;
-import hearsay.simulations.protocol.ViewQuery;
+import hearsay.simulations.faults.fault.MessageType;
+import hearsay.simulations.observer.protocol.FieldType;
+import hearsay.simulations.observer.protocol.ViewQuery;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;

@@ -1,7 +1,7 @@
 package hearsay.simulations.step;
 
-import hearsay.simulations.protocol.Occurrence;
-import hearsay.simulations.protocol.Participants;
+import hearsay.simulations.observer.protocol.Occurrence;
+import hearsay.simulations.observer.protocol.Participants;
 import hearsay.simulations.step.StepReport.Status;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,8 +1,8 @@
 package hearsay.simulations.step;
 
 import hearsay.gossip.version.Release;
-import hearsay.simulations.fault.Fault;
-import hearsay.simulations.fault.ScheduledFault;
+import hearsay.simulations.faults.fault.Fault;
+import hearsay.simulations.faults.fault.ScheduledFault;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

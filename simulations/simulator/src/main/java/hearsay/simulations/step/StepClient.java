@@ -1,9 +1,9 @@
 package hearsay.simulations.step;
 
 import hearsay.client.connection.Reply;
-import hearsay.simulations.testbed.ClientConnection;
-import hearsay.simulations.testbed.Operator;
-import hearsay.simulations.testbed.ScenarioTestbed;
+import hearsay.simulations.faults.testbed.ClientConnection;
+import hearsay.simulations.faults.testbed.Operator;
+import hearsay.simulations.faults.testbed.ScenarioTestbed;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;

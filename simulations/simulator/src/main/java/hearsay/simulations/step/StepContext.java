@@ -1,12 +1,12 @@
 package hearsay.simulations.step;
 
-import hearsay.simulations.eventlog.NodeNames;
-import hearsay.simulations.eventlog.ScenarioClock;
-import hearsay.simulations.fault.Topology;
-import hearsay.simulations.protocol.Occurrence;
-import hearsay.simulations.protocol.Participants;
+import hearsay.simulations.observer.eventlog.NodeNames;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
+import hearsay.simulations.faults.fault.Topology;
+import hearsay.simulations.observer.protocol.Occurrence;
+import hearsay.simulations.observer.protocol.Participants;
 import hearsay.simulations.syntax.InvalidScenarioException.Problem;
-import hearsay.simulations.testbed.ScenarioTestbed;
+import hearsay.simulations.faults.testbed.ScenarioTestbed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -1,9 +1,9 @@
 package hearsay.simulations.step;
 
 import com.typesafe.config.ConfigUtil;
-import hearsay.simulations.fault.Quantities;
-import hearsay.simulations.syntax.FaultFormatter;
-import hearsay.simulations.text.CommandRedactor;
+import hearsay.simulations.faults.fault.Quantities;
+import hearsay.simulations.faults.syntax.FaultFormatter;
+import hearsay.simulations.faults.text.CommandRedactor;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;

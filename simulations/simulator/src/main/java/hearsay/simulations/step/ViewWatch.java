@@ -1,9 +1,9 @@
 package hearsay.simulations.step;
 
-import hearsay.simulations.protocol.Occurrence;
-import hearsay.simulations.protocol.ViewQuery;
+import hearsay.simulations.observer.protocol.Occurrence;
+import hearsay.simulations.observer.protocol.ViewQuery;
 import hearsay.simulations.step.StepReport.Status;
-import hearsay.simulations.testbed.Operator;
+import hearsay.simulations.faults.testbed.Operator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package hearsay.simulations.step;
 
-import hearsay.simulations.fault.Quantities;
-import hearsay.simulations.protocol.Occurrence;
-import hearsay.simulations.protocol.Participants;
+import hearsay.simulations.faults.fault.Quantities;
+import hearsay.simulations.observer.protocol.Occurrence;
+import hearsay.simulations.observer.protocol.Participants;
 import hearsay.simulations.step.StepReport.Status;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -2,12 +2,12 @@ package hearsay.simulations.trace;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import hearsay.simulations.eventlog.DeliveredMessage;
-import hearsay.simulations.eventlog.EventLog;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.EventLogFormatter;
-import hearsay.simulations.eventlog.Excerpt;
-import hearsay.simulations.traffic.Traffic;
+import hearsay.simulations.observer.eventlog.DeliveredMessage;
+import hearsay.simulations.observer.eventlog.EventLog;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.EventLogFormatter;
+import hearsay.simulations.observer.eventlog.Excerpt;
+import hearsay.simulations.observer.traffic.Traffic;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package hearsay.simulations.trace;
 
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.eventlog.EntryContent;
-import hearsay.simulations.eventlog.EventLog;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.NodeNames;
-import hearsay.simulations.eventlog.ScenarioClock;
+import hearsay.simulations.observer.eventlog.EntryContent;
+import hearsay.simulations.observer.eventlog.EventLog;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.NodeNames;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;

@@ -1,9 +1,9 @@
 package hearsay.simulations.trace;
 
-import hearsay.simulations.timeline.Span;
-import hearsay.simulations.timeline.State;
-import hearsay.simulations.timeline.StateKind;
-import hearsay.simulations.timeline.Timeline;
+import hearsay.simulations.observer.timeline.Span;
+import hearsay.simulations.observer.timeline.State;
+import hearsay.simulations.observer.timeline.StateKind;
+import hearsay.simulations.observer.timeline.Timeline;
 import hearsay.simulations.trace.TraceWriter.Slice;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,14 +1,14 @@
 package hearsay.simulations.trace;
 
 import hearsay.gossip.bus.BusMessage;
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.network.StreamTap;
 import hearsay.simulations.network.Tap;
-import hearsay.simulations.traffic.BusReader;
-import hearsay.simulations.traffic.MessageContent;
-import hearsay.simulations.traffic.RecordedMessage;
-import hearsay.simulations.traffic.StreamReader;
-import hearsay.simulations.traffic.Traffic;
+import hearsay.simulations.observer.traffic.BusReader;
+import hearsay.simulations.observer.traffic.MessageContent;
+import hearsay.simulations.observer.traffic.RecordedMessage;
+import hearsay.simulations.observer.traffic.StreamReader;
+import hearsay.simulations.observer.traffic.Traffic;
 import hearsay.simulations.world.Host;
 import hearsay.simulations.world.World;
 import java.nio.charset.StandardCharsets;

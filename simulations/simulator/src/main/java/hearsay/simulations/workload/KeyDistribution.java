@@ -1,6 +1,6 @@
 package hearsay.simulations.workload;
 
-import hearsay.simulations.fault.ArgumentChecks;
+import hearsay.simulations.faults.fault.ArgumentChecks;
 
 /// The distribution of the keys that clients access.
 ///

@@ -1,6 +1,6 @@
 package hearsay.simulations.workload;
 
-import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.workload.ConnectionOptions.Mode;
 import java.time.Duration;
 import java.util.Optional;

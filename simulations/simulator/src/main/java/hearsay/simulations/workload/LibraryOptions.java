@@ -1,6 +1,6 @@
 package hearsay.simulations.workload;
 
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.faults.fault.Quantities;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.IntStream;

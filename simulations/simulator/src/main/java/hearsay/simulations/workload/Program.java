@@ -2,7 +2,7 @@ package hearsay.simulations.workload;
 
 import hearsay.client.demonstration.Demonstration;
 import hearsay.client.demonstration.Settings;
-import hearsay.simulations.fault.ArgumentChecks;
+import hearsay.simulations.faults.fault.ArgumentChecks;
 import hearsay.simulations.runtime.SocketGuard;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;

@@ -5,7 +5,7 @@ import hearsay.client.demonstration.Entry;
 import hearsay.client.demonstration.Worker;
 import hearsay.client.routing.RequestFailed;
 import hearsay.simulations.check.WorkerRecords;
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.world.ClientProcess;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,11 +1,11 @@
 package hearsay.simulations.world;
 
-import hearsay.simulations.eventlog.EventLog;
-import hearsay.simulations.eventlog.LogLine;
-import hearsay.simulations.eventlog.PlatformEvents;
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.observer.eventlog.EventLog;
+import hearsay.simulations.observer.eventlog.LogLine;
+import hearsay.simulations.observer.eventlog.PlatformEvents;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.runtime.EventQueue;
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.faults.text.Durations;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package hearsay.simulations.world;
 
 import hearsay.client.pattern.TimeAndChance;
-import hearsay.simulations.eventlog.EventLog;
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.observer.eventlog.EventLog;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.runtime.CooperativeScheduler;
 import hearsay.simulations.runtime.EventQueue;
 import hearsay.simulations.runtime.Simulation;

@@ -1,11 +1,11 @@
 package hearsay.simulations.world;
 
-import hearsay.simulations.eventlog.EventLog;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.PlatformEvents;
-import hearsay.simulations.eventlog.PlatformEvents.Cause;
-import hearsay.simulations.eventlog.WorldEvent;
-import hearsay.simulations.fault.Fault;
+import hearsay.simulations.observer.eventlog.EventLog;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.PlatformEvents;
+import hearsay.simulations.observer.eventlog.PlatformEvents.Cause;
+import hearsay.simulations.observer.eventlog.WorldEvent;
+import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.kubernetes.DisruptionBudget;
 import hearsay.simulations.kubernetes.KubernetesPlan;
 import hearsay.simulations.kubernetes.NodeDrain;

@@ -3,7 +3,7 @@ package hearsay.simulations.world;
 import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Doubt.Kind;
 import hearsay.simulations.memory.DataShape;
-import hearsay.simulations.text.ByteSizes;
+import hearsay.simulations.faults.text.ByteSizes;
 import hearsay.simulations.world.ReportedData.Reading;
 import java.util.ArrayList;
 import java.util.EnumMap;

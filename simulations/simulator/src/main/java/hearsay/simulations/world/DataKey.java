@@ -1,7 +1,7 @@
 package hearsay.simulations.world;
 
-import hearsay.simulations.text.ByteSizes;
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.faults.text.ByteSizes;
+import hearsay.simulations.faults.text.Durations;
 import java.util.Locale;
 
 /// The keys of a scenario's section `data`.

@@ -3,8 +3,8 @@ package hearsay.simulations.world;
 import hearsay.simulations.memory.DataShape;
 import hearsay.simulations.memory.MemoryModel;
 import hearsay.simulations.memory.MemoryUse;
-import hearsay.simulations.text.ByteSizes;
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.faults.text.ByteSizes;
+import hearsay.simulations.faults.text.Durations;
 import java.time.Duration;
 
 /// The data that each shard is declared to hold. See [hearsay.node.port.DeclaredData].

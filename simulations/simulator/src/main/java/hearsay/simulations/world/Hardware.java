@@ -1,8 +1,8 @@
 package hearsay.simulations.world;
 
 import hearsay.simulations.disk.FileSystemModel;
-import hearsay.simulations.fault.ArgumentChecks;
-import hearsay.simulations.fault.Latency;
+import hearsay.simulations.faults.fault.ArgumentChecks;
+import hearsay.simulations.faults.fault.Latency;
 import java.time.Duration;
 import java.util.Objects;
 

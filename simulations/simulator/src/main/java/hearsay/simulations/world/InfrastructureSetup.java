@@ -2,8 +2,8 @@ package hearsay.simulations.world;
 
 import hearsay.gossip.model.Address;
 import hearsay.simulations.disk.DiskSpeed;
-import hearsay.simulations.fault.Latency;
-import hearsay.simulations.fault.LatencySampler;
+import hearsay.simulations.faults.fault.Latency;
+import hearsay.simulations.faults.fault.LatencySampler;
 import hearsay.simulations.kubernetes.KubernetesPlan;
 import hearsay.simulations.network.Network;
 import hearsay.simulations.network.PathConditions;

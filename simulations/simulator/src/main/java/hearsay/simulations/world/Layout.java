@@ -1,7 +1,7 @@
 package hearsay.simulations.world;
 
-import hearsay.simulations.fault.ArgumentChecks;
-import hearsay.simulations.fault.Latency;
+import hearsay.simulations.faults.fault.ArgumentChecks;
+import hearsay.simulations.faults.fault.Latency;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package hearsay.simulations.world;
 
-import hearsay.simulations.fault.TargetSelector;
+import hearsay.simulations.faults.fault.TargetSelector;
 
 /// The machine and zone of a process.
 ///

@@ -2,7 +2,7 @@ package hearsay.simulations.world;
 
 import hearsay.node.proxy.ManagedPrimary;
 import hearsay.node.proxy.OldConnections;
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.faults.fault.Quantities;
 import java.time.Duration;
 import java.util.Objects;
 

@@ -1,13 +1,13 @@
 package hearsay.simulations.world;
 
-import hearsay.simulations.eventlog.PlatformEvents;
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.observer.eventlog.PlatformEvents;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.memory.MemoryPlan.Victim;
 import hearsay.simulations.memory.MemoryReport;
 import hearsay.simulations.memory.MemoryTimeline;
 import hearsay.simulations.memory.MemoryUse;
 import hearsay.simulations.runtime.EventQueue;
-import hearsay.simulations.text.ByteSizes;
+import hearsay.simulations.faults.text.ByteSizes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

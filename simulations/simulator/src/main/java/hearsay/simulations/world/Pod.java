@@ -1,16 +1,16 @@
 package hearsay.simulations.world;
 
-import hearsay.simulations.eventlog.PlatformEvents;
-import hearsay.simulations.eventlog.PlatformEvents.Cause;
-import hearsay.simulations.eventlog.WorldEvent;
-import hearsay.simulations.fault.Fault;
+import hearsay.simulations.observer.eventlog.PlatformEvents;
+import hearsay.simulations.observer.eventlog.PlatformEvents.Cause;
+import hearsay.simulations.observer.eventlog.WorldEvent;
+import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.kubernetes.Kubelet;
 import hearsay.simulations.kubernetes.KubernetesPlan;
 import hearsay.simulations.kubernetes.Probe;
 import hearsay.simulations.runtime.EventQueue;
 import hearsay.simulations.runtime.ScheduledTask;
-import hearsay.simulations.testbed.FaultEvent;
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.faults.testbed.FaultEvent;
+import hearsay.simulations.faults.text.Durations;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;

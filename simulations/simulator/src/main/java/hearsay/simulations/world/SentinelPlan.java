@@ -1,6 +1,6 @@
 package hearsay.simulations.world;
 
-import hearsay.simulations.fault.ArgumentChecks;
+import hearsay.simulations.faults.fault.ArgumentChecks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

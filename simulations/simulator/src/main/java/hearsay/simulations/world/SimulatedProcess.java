@@ -4,8 +4,8 @@ import hearsay.gossip.member.Member;
 import hearsay.node.parts.NodeComponents;
 import hearsay.sentinel.member.Sentinel;
 import hearsay.simulations.binary.BinaryServer;
-import hearsay.simulations.status.ModelStatus;
-import hearsay.simulations.status.ServerStatus;
+import hearsay.simulations.observer.status.ModelStatus;
+import hearsay.simulations.observer.status.ServerStatus;
 import org.jspecify.annotations.Nullable;
 
 /// A process on a host, from start to exit.

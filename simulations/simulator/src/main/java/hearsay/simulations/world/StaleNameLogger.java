@@ -1,10 +1,10 @@
 package hearsay.simulations.world;
 
-import hearsay.simulations.eventlog.EventLog;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.PlatformEvents;
-import hearsay.simulations.eventlog.PlatformEvents.Cause;
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.observer.eventlog.EventLog;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.PlatformEvents;
+import hearsay.simulations.observer.eventlog.PlatformEvents.Cause;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.network.Dns;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package hearsay.simulations.world;
 
 import hearsay.node.config.StockConfig;
-import hearsay.simulations.testbed.OwnDefaults;
+import hearsay.simulations.faults.testbed.OwnDefaults;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.SortedMap;

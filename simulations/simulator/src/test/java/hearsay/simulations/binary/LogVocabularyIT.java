@@ -2,10 +2,10 @@ package hearsay.simulations.binary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.fault.Topology;
+import hearsay.simulations.faults.fault.Topology;
 import hearsay.simulations.preload.PreloadedProgram;
-import hearsay.simulations.protocol.ProtocolEvents;
-import hearsay.simulations.status.Observer;
+import hearsay.simulations.observer.protocol.ProtocolEvents;
+import hearsay.simulations.observer.status.Observer;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;

@@ -3,7 +3,7 @@ package hearsay.simulations.check;
 import hearsay.client.connection.Reply;
 import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.simulations.check.OperationOutcome.Ok;
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;

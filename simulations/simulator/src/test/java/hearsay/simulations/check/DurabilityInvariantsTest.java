@@ -2,9 +2,9 @@ package hearsay.simulations.check;
 
 import hearsay.simulations.check.RedisReply.Number;
 import hearsay.simulations.check.RedisReply.Numbers;
-import hearsay.simulations.eventlog.WorldEvent;
-import hearsay.simulations.status.Durability;
-import hearsay.simulations.status.Durability.PersistenceMode;
+import hearsay.simulations.observer.eventlog.WorldEvent;
+import hearsay.simulations.observer.status.Durability;
+import hearsay.simulations.observer.status.Durability.PersistenceMode;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

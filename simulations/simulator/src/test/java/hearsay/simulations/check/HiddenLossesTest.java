@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.simulations.check.OperationOutcome.Ok;
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import org.junit.jupiter.api.Test;
 
 /// These histories have no lineage, like those of real servers.

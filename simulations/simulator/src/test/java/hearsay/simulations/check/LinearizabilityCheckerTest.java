@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import hearsay.client.connection.Reply;
-import hearsay.simulations.eventlog.ScenarioClock;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;

@@ -1,7 +1,7 @@
 package hearsay.simulations.check;
 
 import hearsay.gossip.model.SlotSet;
-import hearsay.simulations.testbed.Fact;
+import hearsay.simulations.faults.testbed.Fact;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;

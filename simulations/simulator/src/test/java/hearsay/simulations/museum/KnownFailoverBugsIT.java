@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.gossip.member.Member;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.Metric;
-import hearsay.simulations.eventlog.EventNames;
+import hearsay.simulations.observer.eventlog.EventNames;
 import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;

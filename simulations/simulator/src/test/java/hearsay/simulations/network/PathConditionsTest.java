@@ -5,8 +5,8 @@ import static hearsay.simulations.network.NetworkFixture.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import hearsay.simulations.fault.Latency;
-import hearsay.simulations.fault.LatencySampler;
+import hearsay.simulations.faults.fault.Latency;
+import hearsay.simulations.faults.fault.LatencySampler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,13 +2,13 @@ package hearsay.simulations.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.helpers.Browser;
 import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.traffic.MessageContent.Kind;
-import hearsay.simulations.traffic.RecordedMessage;
+import hearsay.simulations.observer.traffic.MessageContent.Kind;
+import hearsay.simulations.observer.traffic.RecordedMessage;
 import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.net.URI;

@@ -3,7 +3,7 @@ package hearsay.simulations.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.check.KeyLifetime;
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.rerun.AdviceFixture;
 import hearsay.simulations.runner.SeedRuns;

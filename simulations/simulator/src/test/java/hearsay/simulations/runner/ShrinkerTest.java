@@ -3,10 +3,10 @@ package hearsay.simulations.runner;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import hearsay.simulations.fault.Fault;
-import hearsay.simulations.fault.ScheduledFault;
-import hearsay.simulations.fault.TargetSelector;
-import hearsay.simulations.fault.When;
+import hearsay.simulations.faults.fault.Fault;
+import hearsay.simulations.faults.fault.ScheduledFault;
+import hearsay.simulations.faults.fault.TargetSelector;
+import hearsay.simulations.faults.fault.When;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.workload.Workload.Kind;

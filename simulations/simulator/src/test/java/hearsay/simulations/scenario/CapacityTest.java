@@ -14,7 +14,7 @@ import hearsay.simulations.doubt.Doubt;
 import hearsay.simulations.doubt.Settlement;
 import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.syntax.InvalidScenarioException;
-import hearsay.simulations.testbed.RuntimeKind;
+import hearsay.simulations.faults.testbed.RuntimeKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

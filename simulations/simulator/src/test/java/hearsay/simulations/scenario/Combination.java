@@ -4,8 +4,8 @@ import static java.util.Map.entry;
 
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.pattern.Demonstrations;
-import hearsay.simulations.syntax.FaultKeywords;
-import hearsay.simulations.syntax.ScenarioSection;
+import hearsay.simulations.faults.syntax.FaultKeywords;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package hearsay.simulations.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.syntax.FaultKeywords;
+import hearsay.simulations.faults.syntax.FaultKeywords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

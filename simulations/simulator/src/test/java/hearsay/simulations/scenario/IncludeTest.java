@@ -3,7 +3,7 @@ package hearsay.simulations.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.simulations.syntax.FaultRequest;
+import hearsay.simulations.faults.syntax.FaultRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

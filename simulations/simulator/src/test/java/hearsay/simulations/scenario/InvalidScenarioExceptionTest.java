@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import hearsay.simulations.check.Invariants;
-import hearsay.simulations.eventlog.EventNames;
+import hearsay.simulations.observer.eventlog.EventNames;
 import hearsay.simulations.pattern.Demonstrations;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.List;

@@ -11,7 +11,7 @@ import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.report.ResultJson;
 import hearsay.simulations.runner.SeedRuns;

@@ -3,8 +3,8 @@ package hearsay.simulations.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.check.InvariantResult;
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.EventNames;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.EventNames;
 import hearsay.simulations.runner.SeedRuns;
 import hearsay.tiers.Randomized;
 import java.util.List;

@@ -3,7 +3,7 @@ package hearsay.simulations.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.report.AnswerText;
-import hearsay.simulations.testbed.OperationState;
+import hearsay.simulations.faults.testbed.OperationState;
 import org.junit.jupiter.api.Test;
 
 class RunAsWrittenTest {

@@ -2,9 +2,9 @@ package hearsay.simulations.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.fault.TargetSelectorText;
+import hearsay.simulations.faults.fault.TargetSelectorText;
 import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.syntax.FaultFormatter;
+import hearsay.simulations.faults.syntax.FaultFormatter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.TreeMap;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import hearsay.simulations.syntax.InvalidScenarioException;
-import hearsay.simulations.text.InputException;
-import hearsay.simulations.text.TextFileReader;
+import hearsay.simulations.faults.text.InputException;
+import hearsay.simulations.faults.text.TextFileReader;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

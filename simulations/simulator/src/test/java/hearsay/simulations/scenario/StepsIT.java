@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import hearsay.gossip.version.Release;
 import hearsay.simulations.answer.Verdict;
 import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.status.Observer;
+import hearsay.simulations.observer.status.Observer;
 import hearsay.simulations.step.KnownFailure;
 import hearsay.simulations.step.ReleaseRanges;
 import hearsay.simulations.step.Step;

@@ -3,7 +3,7 @@ package hearsay.simulations.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.answer.Verdict;
-import hearsay.simulations.protocol.Wiretap;
+import hearsay.simulations.observer.protocol.Wiretap;
 import hearsay.simulations.runner.SeedRuns;
 import io.netty.channel.Channel;
 import java.nio.charset.StandardCharsets;

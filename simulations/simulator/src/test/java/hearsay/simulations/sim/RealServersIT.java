@@ -11,7 +11,7 @@ import hearsay.simulations.binary.ServerException;
 import hearsay.simulations.binary.ServerProgram;
 import hearsay.simulations.check.InvariantResult;
 import hearsay.simulations.check.MetricId;
-import hearsay.simulations.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.preload.PreloadedProgram;
 import hearsay.simulations.report.OutputDirectory;
 import hearsay.simulations.report.ViolationFormatter;

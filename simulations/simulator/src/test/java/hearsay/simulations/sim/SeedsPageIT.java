@@ -17,7 +17,7 @@ import hearsay.simulations.runner.Variant;
 import hearsay.simulations.runner.VariantResults;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.statistics.Distribution;
+import hearsay.simulations.console.statistics.Distribution;
 import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -2,7 +2,7 @@ package hearsay.simulations.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.runner.SeedRuns;
 import hearsay.simulations.scenario.QuickScenario;
 import hearsay.simulations.scenario.RunResult;

@@ -3,7 +3,7 @@ package hearsay.simulations.simulated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.gossip.model.Slot;
-import hearsay.simulations.nemesis.FaultScheduler;
+import hearsay.simulations.faults.nemesis.FaultScheduler;
 import hearsay.simulations.scenario.Scenario;
 import hearsay.simulations.scenario.ScenarioCatalogue;
 import hearsay.simulations.world.World;

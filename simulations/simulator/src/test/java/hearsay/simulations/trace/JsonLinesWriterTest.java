@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonToken;
 import hearsay.node.port.Log.Level;
-import hearsay.simulations.eventlog.EventLogFixture;
-import hearsay.simulations.eventlog.LogLine;
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.observer.eventlog.EventLogFixture;
+import hearsay.simulations.observer.eventlog.LogLine;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

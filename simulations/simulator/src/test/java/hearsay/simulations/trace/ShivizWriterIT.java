@@ -2,9 +2,9 @@ package hearsay.simulations.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.eventlog.DeliveredMessage;
-import hearsay.simulations.eventlog.EventLogFixture;
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.observer.eventlog.DeliveredMessage;
+import hearsay.simulations.observer.eventlog.EventLogFixture;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.tiers.ComputeOnly;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import hearsay.gossip.member.Member;
 import hearsay.simulations.doubt.Doubt;
-import hearsay.simulations.fault.Fault;
-import hearsay.simulations.fault.ScheduledFault;
-import hearsay.simulations.fault.TargetSelector;
-import hearsay.simulations.fault.When;
-import hearsay.simulations.nemesis.FaultScheduler;
+import hearsay.simulations.faults.fault.Fault;
+import hearsay.simulations.faults.fault.ScheduledFault;
+import hearsay.simulations.faults.fault.TargetSelector;
+import hearsay.simulations.faults.fault.When;
+import hearsay.simulations.faults.nemesis.FaultScheduler;
 import hearsay.simulations.simulated.SimulatedTestbed;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Soak;

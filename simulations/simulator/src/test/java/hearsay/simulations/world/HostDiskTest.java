@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.gossip.member.Member;
 import hearsay.gossip.model.NodeId;
-import hearsay.simulations.eventlog.WorldEvent;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

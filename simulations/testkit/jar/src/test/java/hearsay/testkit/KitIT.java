@@ -38,7 +38,7 @@ class KitIT {
                         "hearsay/gossip/routing",
                         "hearsay/node/resp",
                         "hearsay/rules",
-                        "hearsay/simulations/hosting",
+                        "hearsay/simulations/testkit/hosting",
                         "hearsay/simulations/junit",
                         "hearsay/simulations/reply");
     }

@@ -1,6 +1,6 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.Launching;
+import hearsay.simulations.testkit.hosting.Launching;
 import java.util.List;
 
 /// A JVM in the Akka cluster, as one member sees it.

@@ -1,6 +1,6 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.ClusterGroup;
+import hearsay.simulations.testkit.hosting.ClusterGroup;
 
 /// The atomic migration of some slots from their master to another, as in Valkey 9 and Redis 8.4,
 /// which a test can hold in each of its states.

@@ -1,7 +1,7 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.ClusterGroup;
-import hearsay.simulations.hosting.NodeGroup;
+import hearsay.simulations.testkit.hosting.ClusterGroup;
+import hearsay.simulations.testkit.hosting.NodeGroup;
 import java.time.Duration;
 
 /// A fault on cluster bus messages, active until it is ended or the cluster is healed. Created by a

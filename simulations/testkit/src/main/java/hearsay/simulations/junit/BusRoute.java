@@ -1,7 +1,7 @@
 package hearsay.simulations.junit;
 
 import hearsay.gossip.bus.BusMessage;
-import hearsay.simulations.hosting.ClusterGroup;
+import hearsay.simulations.testkit.hosting.ClusterGroup;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

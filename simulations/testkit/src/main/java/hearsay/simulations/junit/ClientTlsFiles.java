@@ -2,7 +2,7 @@ package hearsay.simulations.junit;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import hearsay.simulations.hosting.ClientKeys;
+import hearsay.simulations.testkit.hosting.ClientKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

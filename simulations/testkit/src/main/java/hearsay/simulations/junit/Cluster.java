@@ -1,10 +1,10 @@
 package hearsay.simulations.junit;
 
 import hearsay.gossip.routing.HashSlot;
-import hearsay.simulations.hosting.ClusterGroup;
-import hearsay.simulations.hosting.FaultWatch;
-import hearsay.simulations.hosting.Hosting.Common;
-import hearsay.simulations.hosting.NodeGroup;
+import hearsay.simulations.testkit.hosting.ClusterGroup;
+import hearsay.simulations.testkit.hosting.FaultWatch;
+import hearsay.simulations.testkit.hosting.Hosting.Common;
+import hearsay.simulations.testkit.hosting.NodeGroup;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

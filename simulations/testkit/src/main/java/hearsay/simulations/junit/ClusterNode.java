@@ -1,6 +1,6 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.ClusterGroup;
+import hearsay.simulations.testkit.hosting.ClusterGroup;
 
 /// A node of a [Cluster], identified by its port across all restarts and role changes.
 public final class ClusterNode extends RedisNode {

@@ -1,6 +1,6 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.IncludedFiles;
+import hearsay.simulations.testkit.hosting.IncludedFiles;
 import java.util.List;
 
 /// The configuration of a test cluster.

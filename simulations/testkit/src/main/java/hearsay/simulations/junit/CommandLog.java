@@ -1,6 +1,6 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.NodeGroup;
+import hearsay.simulations.testkit.hosting.NodeGroup;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

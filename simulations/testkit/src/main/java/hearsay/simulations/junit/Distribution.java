@@ -1,6 +1,6 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.Experiments.Answer;
+import hearsay.simulations.testkit.hosting.Experiments.Answer;
 import java.util.List;
 import java.util.stream.DoubleStream;
 

@@ -1,6 +1,6 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.TestDoubt;
+import hearsay.simulations.testkit.hosting.TestDoubt;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;

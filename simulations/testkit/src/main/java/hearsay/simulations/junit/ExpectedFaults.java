@@ -1,7 +1,7 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.FaultWatch;
-import hearsay.simulations.hosting.TestDoubt;
+import hearsay.simulations.testkit.hosting.FaultWatch;
+import hearsay.simulations.testkit.hosting.TestDoubt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

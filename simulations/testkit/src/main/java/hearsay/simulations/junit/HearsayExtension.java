@@ -1,6 +1,6 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.TestDoubt;
+import hearsay.simulations.testkit.hosting.TestDoubt;
 import hearsay.simulations.junit.NodePool.Lease;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;

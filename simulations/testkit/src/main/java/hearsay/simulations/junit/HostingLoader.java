@@ -1,10 +1,10 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.Experiments;
-import hearsay.simulations.hosting.Hosting;
-import hearsay.simulations.hosting.IncludedFiles;
-import hearsay.simulations.hosting.Launching;
-import hearsay.simulations.hosting.Simulator;
+import hearsay.simulations.testkit.hosting.Experiments;
+import hearsay.simulations.testkit.hosting.Hosting;
+import hearsay.simulations.testkit.hosting.IncludedFiles;
+import hearsay.simulations.testkit.hosting.Launching;
+import hearsay.simulations.testkit.hosting.Simulator;
 import java.lang.ref.SoftReference;
 import java.util.List;
 import java.util.function.Function;

@@ -1,7 +1,7 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.FaultWatch;
-import hearsay.simulations.hosting.NodeGroup;
+import hearsay.simulations.testkit.hosting.FaultWatch;
+import hearsay.simulations.testkit.hosting.NodeGroup;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.CommandRecord;
+import hearsay.simulations.testkit.hosting.CommandRecord;
 import java.time.Instant;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.FaultWatch;
-import hearsay.simulations.hosting.ManagedGroup;
-import hearsay.simulations.hosting.NodeGroup;
+import hearsay.simulations.testkit.hosting.FaultWatch;
+import hearsay.simulations.testkit.hosting.ManagedGroup;
+import hearsay.simulations.testkit.hosting.NodeGroup;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

@@ -1,7 +1,7 @@
 package hearsay.simulations.junit;
 
 import hearsay.client.connection.Reply;
-import hearsay.simulations.hosting.ClusterGroup;
+import hearsay.simulations.testkit.hosting.ClusterGroup;
 import java.util.ArrayList;
 import java.util.List;
 

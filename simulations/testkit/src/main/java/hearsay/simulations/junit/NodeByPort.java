@@ -1,7 +1,7 @@
 package hearsay.simulations.junit;
 
 import hearsay.client.connection.Reply;
-import hearsay.simulations.hosting.Launching;
+import hearsay.simulations.testkit.hosting.Launching;
 import java.util.List;
 
 /// Base class of [RedisNode]: a process identified by its port across all restarts and role

@@ -1,7 +1,7 @@
 package hearsay.simulations.junit;
 
 import hearsay.rules.ProtocolRules;
-import hearsay.simulations.hosting.Hosting;
+import hearsay.simulations.testkit.hosting.Hosting;
 import java.io.IOException;
 import java.net.URL;
 import java.util.Collections;

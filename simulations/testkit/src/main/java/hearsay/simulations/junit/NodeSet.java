@@ -1,9 +1,9 @@
 package hearsay.simulations.junit;
 
 import hearsay.gossip.model.Slot;
-import hearsay.simulations.hosting.CountedFaults;
-import hearsay.simulations.hosting.FaultWatch;
-import hearsay.simulations.hosting.NodeGroup;
+import hearsay.simulations.testkit.hosting.CountedFaults;
+import hearsay.simulations.testkit.hosting.FaultWatch;
+import hearsay.simulations.testkit.hosting.NodeGroup;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

@@ -1,12 +1,12 @@
 package hearsay.simulations.junit;
 
 import hearsay.client.connection.Reply;
-import hearsay.simulations.hosting.CountedFaults;
-import hearsay.simulations.hosting.FaultWatch;
-import hearsay.simulations.hosting.Launching;
-import hearsay.simulations.hosting.NodeGroup;
-import hearsay.simulations.hosting.TestDoubt;
-import hearsay.simulations.hosting.TimedOut;
+import hearsay.simulations.testkit.hosting.CountedFaults;
+import hearsay.simulations.testkit.hosting.FaultWatch;
+import hearsay.simulations.testkit.hosting.Launching;
+import hearsay.simulations.testkit.hosting.NodeGroup;
+import hearsay.simulations.testkit.hosting.TestDoubt;
+import hearsay.simulations.testkit.hosting.TimedOut;
 import hearsay.simulations.reply.ReplyTree;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.Hosting;
+import hearsay.simulations.testkit.hosting.Hosting;
 import java.util.Objects;
 
 /// The processes in which a `start` method runs the nodes, in place of the test's own JVM. A kill

@@ -1,7 +1,7 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.Hosting.Common;
-import hearsay.simulations.hosting.IncludedFiles;
+import hearsay.simulations.testkit.hosting.Hosting.Common;
+import hearsay.simulations.testkit.hosting.IncludedFiles;
 import java.util.List;
 
 /// The authentication and TLS settings of a test's nodes.

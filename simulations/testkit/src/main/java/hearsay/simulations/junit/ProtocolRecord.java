@@ -1,6 +1,6 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.ProtocolRecording;
+import hearsay.simulations.testkit.hosting.ProtocolRecording;
 
 /// A message that a node has sent, or an event on a node.
 public final class ProtocolRecord extends ProtocolFields {

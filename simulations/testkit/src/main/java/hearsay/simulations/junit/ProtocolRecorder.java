@@ -1,7 +1,7 @@
 package hearsay.simulations.junit;
 
 import hearsay.gossip.model.EventType;
-import hearsay.simulations.hosting.ProtocolRecording;
+import hearsay.simulations.testkit.hosting.ProtocolRecording;
 import java.util.stream.Stream;
 
 /// The messages between the nodes and their events, from the first call of `protocol()` in a test.

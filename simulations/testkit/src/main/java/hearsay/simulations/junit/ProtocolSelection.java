@@ -1,7 +1,7 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.ProtocolRecording;
-import hearsay.simulations.hosting.TestDoubt;
+import hearsay.simulations.testkit.hosting.ProtocolRecording;
+import hearsay.simulations.testkit.hosting.TestDoubt;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;

@@ -1,8 +1,8 @@
 package hearsay.simulations.junit;
 
 import hearsay.client.connection.Reply;
-import hearsay.simulations.hosting.NodeGroup;
-import hearsay.simulations.hosting.ServerGroup;
+import hearsay.simulations.testkit.hosting.NodeGroup;
+import hearsay.simulations.testkit.hosting.ServerGroup;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package hearsay.simulations.junit;
 
 import hearsay.rules.ProtocolRules;
-import hearsay.simulations.hosting.Experiments.Answer;
+import hearsay.simulations.testkit.hosting.Experiments.Answer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.Experiments.Argument;
-import hearsay.simulations.hosting.Experiments.Option;
-import hearsay.simulations.hosting.Experiments.Plan;
+import hearsay.simulations.testkit.hosting.Experiments.Argument;
+import hearsay.simulations.testkit.hosting.Experiments.Option;
+import hearsay.simulations.testkit.hosting.Experiments.Plan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.Simulator;
-import hearsay.simulations.hosting.TestDoubt;
+import hearsay.simulations.testkit.hosting.Simulator;
+import hearsay.simulations.testkit.hosting.TestDoubt;
 import java.lang.annotation.Annotation;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.FaultWatch;
-import hearsay.simulations.hosting.Hosting.Common;
-import hearsay.simulations.hosting.NodeGroup;
-import hearsay.simulations.hosting.ServerGroup;
+import hearsay.simulations.testkit.hosting.FaultWatch;
+import hearsay.simulations.testkit.hosting.Hosting.Common;
+import hearsay.simulations.testkit.hosting.NodeGroup;
+import hearsay.simulations.testkit.hosting.ServerGroup;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.Hosting.ShownCertificate;
+import hearsay.simulations.testkit.hosting.Hosting.ShownCertificate;
 import java.util.List;
 
 /// The certificate that TLS nodes present to clients. All but the first are invalid, for testing

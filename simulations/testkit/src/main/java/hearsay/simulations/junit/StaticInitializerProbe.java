@@ -1,6 +1,6 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.Simulator;
+import hearsay.simulations.testkit.hosting.Simulator;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;

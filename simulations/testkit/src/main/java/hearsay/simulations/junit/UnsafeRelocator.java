@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 
-/// Makes a library's class refer to `hearsay.simulations.fields.Fields` wherever it refers to
+/// Makes a library's class refer to `hearsay.simulations.testkit.fields.Fields` wherever it refers to
 /// `sun.misc.Unsafe`, about which JDK 24 and later would warn in the user's tests.
 ///
 /// All names are in the constant pool (JVMS 4.4), to which the rest of a class file refers by
@@ -14,7 +14,7 @@ import java.nio.ByteBuffer;
 final class UnsafeRelocator {
 
     private static final String UNSAFE = "sun.misc.Unsafe";
-    private static final String FIELDS = "hearsay.simulations.fields.Fields";
+    private static final String FIELDS = "hearsay.simulations.testkit.fields.Fields";
 
     private static final int POOL_COUNT_OFFSET = 8;
     private static final int UTF8_TAG = 1;

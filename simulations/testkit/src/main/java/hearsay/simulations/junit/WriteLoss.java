@@ -1,7 +1,7 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.hosting.CountedFaults;
-import hearsay.simulations.hosting.FaultWatch;
+import hearsay.simulations.testkit.hosting.CountedFaults;
+import hearsay.simulations.testkit.hosting.FaultWatch;
 import java.util.List;
 
 /// The writes that a master accepts and that its replicas never get.

@@ -71,7 +71,7 @@ class ProtocolRecorderIT {
     @Test
     void message_types_have_the_names_of_scenarios() {
         assertThat(Arrays.toString(MessageType.values()))
-                .isEqualTo(Arrays.toString(hearsay.simulations.fault.MessageType.values()));
+                .isEqualTo(Arrays.toString(hearsay.simulations.faults.fault.MessageType.values()));
     }
 
     @Test

@@ -1,10 +1,10 @@
 package hearsay.simulations.virtual;
 
-import hearsay.simulations.fault.Fault;
-import hearsay.simulations.fault.ScheduledFault;
-import hearsay.simulations.fault.When;
-import hearsay.simulations.hosting.Simulator;
-import hearsay.simulations.nemesis.FaultScheduler;
+import hearsay.simulations.faults.fault.Fault;
+import hearsay.simulations.faults.fault.ScheduledFault;
+import hearsay.simulations.faults.fault.When;
+import hearsay.simulations.testkit.hosting.Simulator;
+import hearsay.simulations.faults.nemesis.FaultScheduler;
 import hearsay.simulations.scenario.CommandLogPlan;
 import hearsay.simulations.scenario.Expectations;
 import hearsay.simulations.scenario.RealServers;

@@ -1,6 +1,6 @@
 package hearsay.simulations.virtual;
 
-import hearsay.simulations.text.ControlCharacters;
+import hearsay.simulations.faults.text.ControlCharacters;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

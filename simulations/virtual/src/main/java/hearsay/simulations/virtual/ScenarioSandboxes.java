@@ -1,9 +1,9 @@
 package hearsay.simulations.virtual;
 
-import hearsay.simulations.jvm.VirtualJvm;
-import hearsay.simulations.jvm.VirtualProcess;
-import hearsay.simulations.jvm.rewrite.ApplicationLoader;
-import hearsay.simulations.jvm.thread.SimulationEscapeException;
+import hearsay.simulations.virtual.jvm.VirtualJvm;
+import hearsay.simulations.virtual.jvm.VirtualProcess;
+import hearsay.simulations.virtual.jvm.rewrite.ApplicationLoader;
+import hearsay.simulations.virtual.jvm.thread.SimulationEscapeException;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.workload.Sandbox;
 import hearsay.simulations.world.LoopbackPlan;

@@ -1,15 +1,15 @@
 package hearsay.simulations.virtual;
 
-import hearsay.simulations.eventlog.EventLogEntry;
-import hearsay.simulations.eventlog.WorldEvent;
-import hearsay.simulations.hosting.Simulator.Body;
-import hearsay.simulations.hosting.Simulator.Outcome;
-import hearsay.simulations.hosting.Simulator.Plan;
-import hearsay.simulations.jvm.VirtualJvm;
-import hearsay.simulations.jvm.rewrite.ApplicationLoader;
-import hearsay.simulations.jvm.rewrite.StaticState;
-import hearsay.simulations.jvm.thread.CaughtAssertions;
-import hearsay.simulations.jvm.thread.SimulationEscapeException;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.WorldEvent;
+import hearsay.simulations.testkit.hosting.Simulator.Body;
+import hearsay.simulations.testkit.hosting.Simulator.Outcome;
+import hearsay.simulations.testkit.hosting.Simulator.Plan;
+import hearsay.simulations.virtual.jvm.VirtualJvm;
+import hearsay.simulations.virtual.jvm.rewrite.ApplicationLoader;
+import hearsay.simulations.virtual.jvm.rewrite.StaticState;
+import hearsay.simulations.virtual.jvm.thread.CaughtAssertions;
+import hearsay.simulations.virtual.jvm.thread.SimulationEscapeException;
 import hearsay.simulations.world.QueueOverflow;
 import hearsay.simulations.world.World;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package hearsay.simulations.virtual;
 
 import hearsay.simulations.console.CommandFailedException;
-import hearsay.simulations.hosting.Experiments;
+import hearsay.simulations.testkit.hosting.Experiments;
 import hearsay.simulations.specification.ProtocolTest;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.IOException;

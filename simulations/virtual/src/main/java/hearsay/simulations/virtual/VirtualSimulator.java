@@ -2,10 +2,10 @@ package hearsay.simulations.virtual;
 
 import hearsay.simulations.binary.ServerPlan;
 import hearsay.simulations.binary.ServerProgram;
-import hearsay.simulations.hosting.Hosting;
-import hearsay.simulations.hosting.Simulator;
-import hearsay.simulations.jvm.VirtualJvm;
-import hearsay.simulations.jvm.rewrite.ApplicationLoader;
+import hearsay.simulations.testkit.hosting.Hosting;
+import hearsay.simulations.testkit.hosting.Simulator;
+import hearsay.simulations.virtual.jvm.VirtualJvm;
+import hearsay.simulations.virtual.jvm.rewrite.ApplicationLoader;
 import hearsay.simulations.preload.PreloadedProgram;
 import hearsay.simulations.scenario.CapacitySyntax;
 import hearsay.simulations.world.CapacityPlan;

@@ -1,17 +1,17 @@
 package hearsay.simulations.virtual;
 
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.fault.Latency;
-import hearsay.simulations.group.Group;
-import hearsay.simulations.group.GroupTestbed;
-import hearsay.simulations.jvm.VirtualJvm;
+import hearsay.simulations.faults.fault.Latency;
+import hearsay.simulations.testkit.group.Group;
+import hearsay.simulations.testkit.group.GroupTestbed;
+import hearsay.simulations.virtual.jvm.VirtualJvm;
 import hearsay.simulations.simulated.SimulatedHosts;
 import hearsay.simulations.simulated.SimulatedNetworkFaults;
-import hearsay.simulations.testbed.Effect;
-import hearsay.simulations.testbed.LinkCondition;
-import hearsay.simulations.testbed.Machines;
-import hearsay.simulations.testbed.Processes;
-import hearsay.simulations.testbed.Target;
+import hearsay.simulations.faults.testbed.Effect;
+import hearsay.simulations.faults.testbed.LinkCondition;
+import hearsay.simulations.faults.testbed.Machines;
+import hearsay.simulations.faults.testbed.Processes;
+import hearsay.simulations.faults.testbed.Target;
 import hearsay.simulations.world.World;
 import java.time.Duration;
 import java.util.List;

@@ -11,9 +11,9 @@ import hearsay.simulations.clients.servers.SituationGroup;
 import hearsay.simulations.clients.situation.Situation;
 import hearsay.simulations.clients.situation.Situations;
 import hearsay.simulations.clients.verdict.CellVerdict;
-import hearsay.simulations.hosting.Hosting;
-import hearsay.simulations.hosting.Simulator;
-import hearsay.simulations.jvm.rewrite.ApplicationLoader;
+import hearsay.simulations.testkit.hosting.Hosting;
+import hearsay.simulations.testkit.hosting.Simulator;
+import hearsay.simulations.virtual.jvm.rewrite.ApplicationLoader;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Soak;
 import java.io.IOException;
@@ -49,9 +49,9 @@ class ClientTableIT {
     private static final List<String> HARNESS =
             List.of(
                     "hearsay.simulations.clients.",
-                    "hearsay.simulations.nemesis.",
-                    "hearsay.simulations.syntax.",
-                    "hearsay.simulations.program.");
+                    "hearsay.simulations.faults.nemesis.",
+                    "hearsay.simulations.faults.syntax.",
+                    "hearsay.simulations.launcher.program.");
 
     @ParameterizedTest
     @ValueSource(strings = {"jedis", "lettuce", "redisson"})

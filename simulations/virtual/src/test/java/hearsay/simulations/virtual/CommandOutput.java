@@ -2,7 +2,7 @@ package hearsay.simulations.virtual;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import hearsay.simulations.launch.CommandLines;
+import hearsay.simulations.launcher.command.CommandLines;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import hearsay.simulations.answer.Outcome;
 import hearsay.simulations.campaign.VirtualTime;
-import hearsay.simulations.claim.ClaimsCommand;
+import hearsay.simulations.claims.claim.ClaimsCommand;
 import hearsay.simulations.junit.Experiment;
 import hearsay.simulations.junit.Metric;
 import hearsay.simulations.run.RunCommand;

@@ -8,7 +8,7 @@ import hearsay.client.pattern.cache.LocalCache;
 import hearsay.client.routing.ReadFrom;
 import hearsay.client.routing.RequestFailed;
 import hearsay.client.routing.RequestOptions;
-import hearsay.simulations.claim.metric.RunMetrics;
+import hearsay.simulations.claims.claim.metric.RunMetrics;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

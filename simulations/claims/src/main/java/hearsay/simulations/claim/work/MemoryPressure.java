@@ -6,7 +6,7 @@ import hearsay.client.demonstration.Settings;
 import hearsay.client.demonstration.Worker;
 import hearsay.client.routing.RedisClient;
 import hearsay.client.routing.RequestFailed;
-import hearsay.simulations.claim.metric.RunMetrics;
+import hearsay.simulations.claims.claim.metric.RunMetrics;
 import java.time.Duration;
 import java.util.List;
 

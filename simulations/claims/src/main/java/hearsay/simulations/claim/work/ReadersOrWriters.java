@@ -6,7 +6,7 @@ import hearsay.client.demonstration.Worker;
 import hearsay.client.routing.ReadFrom;
 import hearsay.client.routing.RequestFailed;
 import hearsay.client.routing.RequestOptions;
-import hearsay.simulations.claim.metric.RunMetrics;
+import hearsay.simulations.claims.claim.metric.RunMetrics;
 
 /// Reads a 4 kB page from any node, or writes it, as fast as replies arrive.
 public final class ReadersOrWriters implements Demonstration {

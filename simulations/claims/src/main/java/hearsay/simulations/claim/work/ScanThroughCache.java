@@ -4,7 +4,7 @@ import hearsay.client.demonstration.Demonstration;
 import hearsay.client.demonstration.Settings;
 import hearsay.client.demonstration.Worker;
 import hearsay.client.routing.RequestFailed;
-import hearsay.simulations.claim.metric.RunMetrics;
+import hearsay.simulations.claims.claim.metric.RunMetrics;
 import java.time.Duration;
 
 /// A cache pollution workload: 200 popular pages are read repeatedly, then a report reads each old

@@ -2,8 +2,8 @@ package hearsay.simulations.claim.work;
 
 import hearsay.client.demonstration.Demonstration;
 import hearsay.client.demonstration.Worker;
-import hearsay.simulations.claim.metric.LoadMetrics;
-import hearsay.simulations.claim.metric.RunMetrics;
+import hearsay.simulations.claims.claim.metric.LoadMetrics;
+import hearsay.simulations.claims.claim.metric.RunMetrics;
 
 /// Reads many keys and records how many requests were redirected by MOVED or ASK.
 public final class SmartClient implements Demonstration {

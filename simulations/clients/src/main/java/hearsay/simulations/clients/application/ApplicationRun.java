@@ -8,7 +8,7 @@ import hearsay.simulations.clients.servers.Readiness;
 import hearsay.simulations.clients.servers.SituationGroup;
 import hearsay.simulations.clients.servers.SituationSchedule;
 import hearsay.simulations.clients.situation.Situation;
-import hearsay.simulations.fault.Topology;
+import hearsay.simulations.faults.fault.Topology;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;

@@ -7,7 +7,7 @@ import hearsay.simulations.clients.judge.ConnectionStates;
 import hearsay.simulations.clients.judge.Judge;
 import hearsay.simulations.clients.verdict.CellVerdict;
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.faults.text.Durations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;

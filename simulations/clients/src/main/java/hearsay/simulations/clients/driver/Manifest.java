@@ -3,7 +3,7 @@ package hearsay.simulations.clients.driver;
 import hearsay.simulations.clients.input.Keywords;
 import hearsay.simulations.clients.situation.Situation;
 import hearsay.simulations.clients.verdict.Finding;
-import hearsay.simulations.fault.Topology;
+import hearsay.simulations.faults.fault.Topology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

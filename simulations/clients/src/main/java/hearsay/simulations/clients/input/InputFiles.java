@@ -2,12 +2,12 @@ package hearsay.simulations.clients.input;
 
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigResolveOptions;
-import hearsay.simulations.syntax.HoconLimits;
-import hearsay.simulations.syntax.HoconReader;
+import hearsay.simulations.faults.syntax.HoconLimits;
+import hearsay.simulations.faults.syntax.HoconReader;
 import hearsay.simulations.syntax.InvalidScenarioException;
-import hearsay.simulations.syntax.ScenarioErrors;
-import hearsay.simulations.syntax.ScenarioSection;
-import hearsay.simulations.text.InputException;
+import hearsay.simulations.faults.syntax.ScenarioErrors;
+import hearsay.simulations.faults.syntax.ScenarioSection;
+import hearsay.simulations.faults.text.InputException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

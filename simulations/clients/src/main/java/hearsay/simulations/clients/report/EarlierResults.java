@@ -6,7 +6,7 @@ import hearsay.simulations.clients.verdict.CellVerdict;
 import hearsay.simulations.clients.verdict.Judgement;
 import hearsay.simulations.serve.http.ApiException;
 import hearsay.simulations.serve.http.JsonReader;
-import hearsay.simulations.text.InputException;
+import hearsay.simulations.faults.text.InputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -15,7 +15,7 @@ import hearsay.simulations.clients.verdict.Finding;
 import hearsay.simulations.clients.verdict.Judgement;
 import hearsay.simulations.console.FileException;
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.fault.Topology;
+import hearsay.simulations.faults.fault.Topology;
 import hearsay.simulations.page.Page;
 import java.io.IOException;
 import java.io.UncheckedIOException;

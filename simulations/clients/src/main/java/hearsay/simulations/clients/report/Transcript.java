@@ -11,7 +11,7 @@ import hearsay.simulations.clients.run.CellResult;
 import hearsay.simulations.clients.servers.Mark;
 import hearsay.simulations.clients.situation.Situation;
 import hearsay.simulations.clients.verdict.Judgement;
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.faults.text.Durations;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

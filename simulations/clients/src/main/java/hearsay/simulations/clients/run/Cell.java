@@ -5,7 +5,7 @@ import hearsay.simulations.clients.driver.Settings;
 import hearsay.simulations.clients.input.Keywords;
 import hearsay.simulations.clients.situation.ClientWorkload;
 import hearsay.simulations.clients.situation.Situation;
-import hearsay.simulations.fault.Topology;
+import hearsay.simulations.faults.fault.Topology;
 import java.util.Optional;
 
 /// One client in one situation.

@@ -4,7 +4,7 @@ import hearsay.simulations.clients.driver.Driver;
 import hearsay.simulations.clients.driver.Manifest;
 import hearsay.simulations.clients.driver.Session;
 import hearsay.simulations.clients.driver.Settings;
-import hearsay.simulations.fault.Topology;
+import hearsay.simulations.faults.fault.Topology;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;

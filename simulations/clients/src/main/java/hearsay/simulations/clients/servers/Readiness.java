@@ -1,7 +1,7 @@
 package hearsay.simulations.clients.servers;
 
-import hearsay.simulations.fault.Topology;
-import hearsay.simulations.reshard.ClusterNodesLine;
+import hearsay.simulations.faults.fault.Topology;
+import hearsay.simulations.launcher.reshard.ClusterNodesLine;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;

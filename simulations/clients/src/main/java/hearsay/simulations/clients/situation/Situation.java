@@ -2,8 +2,8 @@ package hearsay.simulations.clients.situation;
 
 import hearsay.node.net.PacketFilter;
 import hearsay.node.proxy.OldConnections;
-import hearsay.simulations.fault.Fault;
-import hearsay.simulations.fault.Topology;
+import hearsay.simulations.faults.fault.Fault;
+import hearsay.simulations.faults.fault.Topology;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package hearsay.simulations.clients.situation;
 
-import hearsay.simulations.fault.Fault;
-import hearsay.simulations.syntax.FaultRequest;
+import hearsay.simulations.faults.fault.Fault;
+import hearsay.simulations.faults.syntax.FaultRequest;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;

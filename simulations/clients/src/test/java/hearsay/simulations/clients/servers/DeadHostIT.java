@@ -12,7 +12,7 @@ import hearsay.simulations.clients.run.Client;
 import hearsay.simulations.clients.run.Limits;
 import hearsay.simulations.clients.run.TableRun;
 import hearsay.simulations.clients.situation.Situations;
-import hearsay.simulations.embedded.EmbeddedHosting;
+import hearsay.simulations.testkit.embedded.EmbeddedHosting;
 import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Soak;
 import java.io.IOException;

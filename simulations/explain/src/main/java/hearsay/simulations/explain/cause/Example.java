@@ -1,6 +1,6 @@
 package hearsay.simulations.explain.cause;
 
-import hearsay.simulations.fault.Topology;
+import hearsay.simulations.faults.fault.Topology;
 import java.util.List;
 
 /// A built-in scenario that shows a cause, with the topology and the outcome of its default seed.

@@ -1,6 +1,6 @@
 package hearsay.simulations.explain.cause;
 
-import hearsay.simulations.fault.Topology;
+import hearsay.simulations.faults.fault.Topology;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import hearsay.simulations.explain.read.Event;
 import hearsay.simulations.explain.read.NodeLog;
 import hearsay.simulations.explain.read.Timeouts;
 import hearsay.simulations.explain.state.NodeStates;
-import hearsay.simulations.fault.Topology;
+import hearsay.simulations.faults.fault.Topology;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package hearsay.simulations.explain.read;
 
 import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.gossip.eventlog.LoggedNodeName;
-import hearsay.simulations.serverlog.ClusterLogParser;
+import hearsay.simulations.observer.serverlog.ClusterLogParser;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

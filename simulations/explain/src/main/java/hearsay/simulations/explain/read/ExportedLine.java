@@ -1,6 +1,6 @@
 package hearsay.simulations.explain.read;
 
-import hearsay.simulations.serverlog.LoggedLine;
+import hearsay.simulations.observer.serverlog.LoggedLine;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;

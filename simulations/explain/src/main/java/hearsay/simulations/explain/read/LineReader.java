@@ -1,7 +1,7 @@
 package hearsay.simulations.explain.read;
 
-import hearsay.simulations.text.TextFileReader;
-import hearsay.simulations.text.Typography;
+import hearsay.simulations.faults.text.TextFileReader;
+import hearsay.simulations.faults.text.Typography;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.EOFException;

@@ -1,6 +1,6 @@
 package hearsay.simulations.explain.read;
 
-import hearsay.simulations.text.InputException;
+import hearsay.simulations.faults.text.InputException;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.FilterInputStream;

@@ -2,7 +2,7 @@ package hearsay.simulations.explain.read;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import hearsay.simulations.serverlog.SentinelLine;
+import hearsay.simulations.observer.serverlog.SentinelLine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package hearsay.simulations.explain.read;
 
-import hearsay.simulations.serverlog.SentinelLine;
+import hearsay.simulations.observer.serverlog.SentinelLine;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,7 +1,7 @@
 package hearsay.simulations.explain.read;
 
 import hearsay.sentinel.model.InstanceAddress;
-import hearsay.simulations.serverlog.SentinelLine;
+import hearsay.simulations.observer.serverlog.SentinelLine;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package hearsay.simulations.explain.read;
 
-import hearsay.simulations.text.InputException;
+import hearsay.simulations.faults.text.InputException;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.Month;

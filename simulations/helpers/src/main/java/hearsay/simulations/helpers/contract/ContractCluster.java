@@ -1,12 +1,12 @@
 package hearsay.simulations.helpers.contract;
 
-import hearsay.simulations.fault.ScheduledFault;
-import hearsay.simulations.fault.Topology;
-import hearsay.simulations.fault.When;
-import hearsay.simulations.nemesis.FaultScheduler;
-import hearsay.simulations.syntax.FaultRequest;
-import hearsay.simulations.testbed.ScenarioTestbed;
-import hearsay.simulations.testbed.Testbed;
+import hearsay.simulations.faults.fault.ScheduledFault;
+import hearsay.simulations.faults.fault.Topology;
+import hearsay.simulations.faults.fault.When;
+import hearsay.simulations.faults.nemesis.FaultScheduler;
+import hearsay.simulations.faults.syntax.FaultRequest;
+import hearsay.simulations.faults.testbed.ScenarioTestbed;
+import hearsay.simulations.faults.testbed.Testbed;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

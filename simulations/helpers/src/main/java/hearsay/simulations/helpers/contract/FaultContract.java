@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import hearsay.simulations.fault.Capability;
-import hearsay.simulations.fault.InvalidFaultException;
-import hearsay.simulations.syntax.FaultKeywords;
-import hearsay.simulations.syntax.FaultRequest;
+import hearsay.simulations.faults.fault.Capability;
+import hearsay.simulations.faults.fault.InvalidFaultException;
+import hearsay.simulations.faults.syntax.FaultKeywords;
+import hearsay.simulations.faults.syntax.FaultRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

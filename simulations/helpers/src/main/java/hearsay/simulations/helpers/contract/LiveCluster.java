@@ -1,10 +1,10 @@
 package hearsay.simulations.helpers.contract;
 
-import hearsay.simulations.nemesis.Injection;
-import hearsay.simulations.nemesis.Nemesis;
-import hearsay.simulations.syntax.FaultRequest;
-import hearsay.simulations.testbed.LiveTestbed;
-import hearsay.simulations.testbed.Testbed;
+import hearsay.simulations.faults.nemesis.Injection;
+import hearsay.simulations.faults.nemesis.Nemesis;
+import hearsay.simulations.faults.syntax.FaultRequest;
+import hearsay.simulations.faults.testbed.LiveTestbed;
+import hearsay.simulations.faults.testbed.Testbed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package hearsay.simulations.helpers.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.syntax.FaultRequest;
+import hearsay.simulations.faults.syntax.FaultRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package hearsay.simulations.review.analysis;
 
-import hearsay.simulations.deployment.Deployment;
-import hearsay.simulations.deployment.Member;
-import hearsay.simulations.deployment.Setting;
+import hearsay.simulations.launcher.deployment.Deployment;
+import hearsay.simulations.launcher.deployment.Member;
+import hearsay.simulations.launcher.deployment.Setting;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

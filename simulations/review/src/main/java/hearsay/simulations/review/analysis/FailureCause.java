@@ -1,6 +1,6 @@
 package hearsay.simulations.review.analysis;
 
-import hearsay.simulations.deployment.Member;
+import hearsay.simulations.launcher.deployment.Member;
 
 /// The reason why a deployment does not recover from a failure.
 ///

@@ -1,9 +1,9 @@
 package hearsay.simulations.review.analysis;
 
-import hearsay.simulations.deployment.Deployment;
-import hearsay.simulations.deployment.Member;
-import hearsay.simulations.deployment.Notices;
-import hearsay.simulations.deployment.config.Flaw;
+import hearsay.simulations.launcher.deployment.Deployment;
+import hearsay.simulations.launcher.deployment.Member;
+import hearsay.simulations.launcher.deployment.Notices;
+import hearsay.simulations.launcher.deployment.config.Flaw;
 import java.util.List;
 
 /// Finds a server to which two groups under the same Sentinels give different roles.

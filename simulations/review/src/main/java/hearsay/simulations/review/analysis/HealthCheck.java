@@ -1,11 +1,11 @@
 package hearsay.simulations.review.analysis;
 
 import hearsay.gossip.model.Slot;
-import hearsay.simulations.deployment.Deployment;
-import hearsay.simulations.deployment.Health;
-import hearsay.simulations.deployment.Member;
-import hearsay.simulations.deployment.Notices;
-import hearsay.simulations.deployment.Setting;
+import hearsay.simulations.launcher.deployment.Deployment;
+import hearsay.simulations.launcher.deployment.Health;
+import hearsay.simulations.launcher.deployment.Member;
+import hearsay.simulations.launcher.deployment.Notices;
+import hearsay.simulations.launcher.deployment.Setting;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

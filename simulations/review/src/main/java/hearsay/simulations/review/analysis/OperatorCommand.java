@@ -1,8 +1,8 @@
 package hearsay.simulations.review.analysis;
 
 import hearsay.simulations.console.ShellQuoting;
-import hearsay.simulations.deployment.Deployment;
-import hearsay.simulations.deployment.Member;
+import hearsay.simulations.launcher.deployment.Deployment;
+import hearsay.simulations.launcher.deployment.Member;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;

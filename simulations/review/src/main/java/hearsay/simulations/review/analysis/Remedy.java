@@ -1,6 +1,6 @@
 package hearsay.simulations.review.analysis;
 
-import hearsay.simulations.deployment.Deployment;
+import hearsay.simulations.launcher.deployment.Deployment;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,12 +1,12 @@
 package hearsay.simulations.review.analysis;
 
-import hearsay.simulations.deployment.Address;
-import hearsay.simulations.deployment.Deployment;
-import hearsay.simulations.deployment.Health;
-import hearsay.simulations.deployment.Member;
-import hearsay.simulations.deployment.MonitorSettings;
-import hearsay.simulations.deployment.Place;
-import hearsay.simulations.deployment.Setting;
+import hearsay.simulations.launcher.deployment.Address;
+import hearsay.simulations.launcher.deployment.Deployment;
+import hearsay.simulations.launcher.deployment.Health;
+import hearsay.simulations.launcher.deployment.Member;
+import hearsay.simulations.launcher.deployment.MonitorSettings;
+import hearsay.simulations.launcher.deployment.Place;
+import hearsay.simulations.launcher.deployment.Setting;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

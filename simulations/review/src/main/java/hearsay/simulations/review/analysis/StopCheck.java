@@ -1,9 +1,9 @@
 package hearsay.simulations.review.analysis;
 
 import hearsay.simulations.console.CommandFailedException;
-import hearsay.simulations.deployment.Address;
-import hearsay.simulations.deployment.Deployment;
-import hearsay.simulations.deployment.Member;
+import hearsay.simulations.launcher.deployment.Address;
+import hearsay.simulations.launcher.deployment.Deployment;
+import hearsay.simulations.launcher.deployment.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

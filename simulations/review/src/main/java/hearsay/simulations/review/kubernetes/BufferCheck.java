@@ -3,7 +3,7 @@ package hearsay.simulations.review.kubernetes;
 import hearsay.node.config.ConfigNumbers;
 import hearsay.simulations.review.manifest.ServerConfig;
 import hearsay.simulations.review.manifest.ServerSpec;
-import hearsay.simulations.text.ByteSizes;
+import hearsay.simulations.faults.text.ByteSizes;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,6 +1,6 @@
 package hearsay.simulations.review.kubernetes;
 
-import hearsay.simulations.deployment.Member;
+import hearsay.simulations.launcher.deployment.Member;
 import hearsay.simulations.review.manifest.DisruptionBudget;
 import hearsay.simulations.review.manifest.Manifests;
 import hearsay.simulations.review.manifest.StatefulSet;

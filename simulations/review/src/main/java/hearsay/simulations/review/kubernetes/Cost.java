@@ -1,7 +1,7 @@
 package hearsay.simulations.review.kubernetes;
 
-import hearsay.simulations.text.ByteSizes;
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.faults.text.ByteSizes;
+import hearsay.simulations.faults.text.Durations;
 import java.util.Optional;
 
 /// A duration that grows linearly with the size of the data.

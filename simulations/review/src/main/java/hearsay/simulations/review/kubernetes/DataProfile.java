@@ -2,7 +2,7 @@ package hearsay.simulations.review.kubernetes;
 
 import hearsay.simulations.doubt.Doubts;
 import hearsay.simulations.memory.DataShape;
-import hearsay.simulations.text.ByteSizes;
+import hearsay.simulations.faults.text.ByteSizes;
 import hearsay.simulations.world.DataInputs;
 import hearsay.simulations.world.DataPlan;
 import hearsay.simulations.world.DataRates;

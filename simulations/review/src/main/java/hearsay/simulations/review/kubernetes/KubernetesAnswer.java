@@ -1,6 +1,6 @@
 package hearsay.simulations.review.kubernetes;
 
-import hearsay.simulations.deployment.Notice;
+import hearsay.simulations.launcher.deployment.Notice;
 import hearsay.simulations.review.trial.TrialScenario;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package hearsay.simulations.review.kubernetes;
 
-import hearsay.simulations.deployment.Deployment;
-import hearsay.simulations.deployment.Member;
-import hearsay.simulations.deployment.MonitorSettings;
-import hearsay.simulations.deployment.Notice;
-import hearsay.simulations.deployment.Notices;
-import hearsay.simulations.deployment.config.Flaw;
+import hearsay.simulations.launcher.deployment.Deployment;
+import hearsay.simulations.launcher.deployment.Member;
+import hearsay.simulations.launcher.deployment.MonitorSettings;
+import hearsay.simulations.launcher.deployment.Notice;
+import hearsay.simulations.launcher.deployment.Notices;
+import hearsay.simulations.launcher.deployment.config.Flaw;
 import hearsay.simulations.review.analysis.HealthCheck;
 import hearsay.simulations.review.kubernetes.ReplacementCheck.Mode;
 import hearsay.simulations.review.manifest.FailoverRequest;

@@ -1,14 +1,14 @@
 package hearsay.simulations.review.kubernetes;
 
-import hearsay.simulations.deployment.Deployment;
-import hearsay.simulations.deployment.MonitorSettings;
-import hearsay.simulations.deployment.ReportedVersion;
-import hearsay.simulations.deployment.config.ConfigLine;
-import hearsay.simulations.deployment.config.ConfigRules;
-import hearsay.simulations.deployment.config.Configuration;
-import hearsay.simulations.deployment.config.DataLossBug;
-import hearsay.simulations.deployment.config.Flaw;
-import hearsay.simulations.deployment.config.Login;
+import hearsay.simulations.launcher.deployment.Deployment;
+import hearsay.simulations.launcher.deployment.MonitorSettings;
+import hearsay.simulations.launcher.deployment.ReportedVersion;
+import hearsay.simulations.launcher.deployment.config.ConfigLine;
+import hearsay.simulations.launcher.deployment.config.ConfigRules;
+import hearsay.simulations.launcher.deployment.config.Configuration;
+import hearsay.simulations.launcher.deployment.config.DataLossBug;
+import hearsay.simulations.launcher.deployment.config.Flaw;
+import hearsay.simulations.launcher.deployment.config.Login;
 import hearsay.simulations.review.manifest.FailoverRequest;
 import hearsay.simulations.review.manifest.Manifests;
 import hearsay.simulations.review.manifest.ServerConfig;

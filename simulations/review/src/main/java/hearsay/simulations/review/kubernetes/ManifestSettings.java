@@ -1,9 +1,9 @@
 package hearsay.simulations.review.kubernetes;
 
-import hearsay.simulations.deployment.Deployment;
-import hearsay.simulations.deployment.Member;
-import hearsay.simulations.deployment.Setting;
-import hearsay.simulations.deployment.Settings;
+import hearsay.simulations.launcher.deployment.Deployment;
+import hearsay.simulations.launcher.deployment.Member;
+import hearsay.simulations.launcher.deployment.Setting;
+import hearsay.simulations.launcher.deployment.Settings;
 import hearsay.simulations.review.manifest.Manifests;
 import hearsay.simulations.review.manifest.ServerSpec;
 import hearsay.simulations.review.manifest.StatefulSet;

@@ -1,12 +1,12 @@
 package hearsay.simulations.review.kubernetes;
 
 import hearsay.node.config.ConfigNumbers;
-import hearsay.simulations.deployment.Notices;
+import hearsay.simulations.launcher.deployment.Notices;
 import hearsay.simulations.memory.MemoryModel;
 import hearsay.simulations.memory.MemoryModel.Fit;
 import hearsay.simulations.memory.MemoryUse;
 import hearsay.simulations.review.manifest.ServerSpec;
-import hearsay.simulations.text.ByteSizes;
+import hearsay.simulations.faults.text.ByteSizes;
 import hearsay.simulations.world.DataPlan;
 import java.time.Duration;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package hearsay.simulations.review.kubernetes;
 
-import hearsay.simulations.deployment.Deployment;
-import hearsay.simulations.deployment.Member;
-import hearsay.simulations.deployment.Notices;
+import hearsay.simulations.launcher.deployment.Deployment;
+import hearsay.simulations.launcher.deployment.Member;
+import hearsay.simulations.launcher.deployment.Notices;
 import hearsay.simulations.review.manifest.Manifests;
 import hearsay.simulations.review.manifest.StatefulSet;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
 package hearsay.simulations.review.kubernetes;
 
 import com.typesafe.config.ConfigUtil;
-import hearsay.simulations.deployment.Deployment;
-import hearsay.simulations.deployment.Notices;
-import hearsay.simulations.deployment.config.Configuration;
+import hearsay.simulations.launcher.deployment.Deployment;
+import hearsay.simulations.launcher.deployment.Notices;
+import hearsay.simulations.launcher.deployment.config.Configuration;
 import hearsay.simulations.review.manifest.Manifests;
 import hearsay.simulations.review.manifest.PreStop;
 import hearsay.simulations.review.manifest.ProbeSpec;

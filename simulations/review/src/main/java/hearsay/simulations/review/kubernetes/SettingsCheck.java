@@ -1,11 +1,11 @@
 package hearsay.simulations.review.kubernetes;
 
-import hearsay.simulations.deployment.Deployment;
-import hearsay.simulations.deployment.Member;
-import hearsay.simulations.deployment.MonitorSettings;
-import hearsay.simulations.deployment.Notices;
-import hearsay.simulations.deployment.ReportedVersion;
-import hearsay.simulations.deployment.Setting;
+import hearsay.simulations.launcher.deployment.Deployment;
+import hearsay.simulations.launcher.deployment.Member;
+import hearsay.simulations.launcher.deployment.MonitorSettings;
+import hearsay.simulations.launcher.deployment.Notices;
+import hearsay.simulations.launcher.deployment.ReportedVersion;
+import hearsay.simulations.launcher.deployment.Setting;
 import hearsay.simulations.review.manifest.ServerConfig;
 import hearsay.simulations.review.manifest.StatefulSet;
 import java.util.LinkedHashMap;

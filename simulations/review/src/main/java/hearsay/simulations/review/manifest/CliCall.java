@@ -1,6 +1,6 @@
 package hearsay.simulations.review.manifest;
 
-import hearsay.simulations.deployment.config.Login;
+import hearsay.simulations.launcher.deployment.config.Login;
 import hearsay.simulations.review.shell.ProgramResult;
 import hearsay.simulations.review.shell.UnknownText;
 import hearsay.simulations.review.shell.UnsupportedScriptException;

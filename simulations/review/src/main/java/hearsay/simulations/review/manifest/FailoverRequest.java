@@ -1,6 +1,6 @@
 package hearsay.simulations.review.manifest;
 
-import hearsay.simulations.deployment.config.Login;
+import hearsay.simulations.launcher.deployment.config.Login;
 
 /// The command with which a preStop hook starts a failover.
 public sealed interface FailoverRequest {

@@ -1,8 +1,8 @@
 package hearsay.simulations.review.manifest;
 
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.deployment.ReportedVersion;
-import hearsay.simulations.deployment.config.ConfigReader;
+import hearsay.simulations.launcher.deployment.ReportedVersion;
+import hearsay.simulations.launcher.deployment.config.ConfigReader;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

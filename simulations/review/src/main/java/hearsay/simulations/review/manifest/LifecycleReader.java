@@ -1,9 +1,9 @@
 package hearsay.simulations.review.manifest;
 
-import hearsay.simulations.deployment.Notices;
-import hearsay.simulations.deployment.config.Configuration;
-import hearsay.simulations.deployment.config.Flaw;
-import hearsay.simulations.deployment.config.Login;
+import hearsay.simulations.launcher.deployment.Notices;
+import hearsay.simulations.launcher.deployment.config.Configuration;
+import hearsay.simulations.launcher.deployment.config.Flaw;
+import hearsay.simulations.launcher.deployment.config.Login;
 import hearsay.simulations.review.manifest.ServerState.Phase;
 import hearsay.simulations.review.shell.ProgramResult;
 import hearsay.simulations.review.shell.UnknownText;

@@ -1,6 +1,6 @@
 package hearsay.simulations.review.manifest;
 
-import hearsay.simulations.deployment.Notices;
+import hearsay.simulations.launcher.deployment.Notices;
 import hearsay.simulations.review.shell.UnknownText;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package hearsay.simulations.review.manifest;
 
-import hearsay.simulations.deployment.Notice;
+import hearsay.simulations.launcher.deployment.Notice;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,6 +1,6 @@
 package hearsay.simulations.review.manifest;
 
-import hearsay.simulations.deployment.Notice;
+import hearsay.simulations.launcher.deployment.Notice;
 import hearsay.simulations.review.manifest.ServerState.Phase;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package hearsay.simulations.review.manifest;
 
-import hearsay.simulations.text.TextFileReader;
+import hearsay.simulations.faults.text.TextFileReader;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -2,11 +2,11 @@ package hearsay.simulations.review.manifest;
 
 import hearsay.node.config.ByteStrings;
 import hearsay.node.config.CommandLine;
-import hearsay.simulations.deployment.config.ConfigLine;
-import hearsay.simulations.deployment.config.ConfigReader;
-import hearsay.simulations.deployment.config.Configuration;
-import hearsay.simulations.deployment.config.DirectiveRole;
-import hearsay.simulations.deployment.config.Flaw;
+import hearsay.simulations.launcher.deployment.config.ConfigLine;
+import hearsay.simulations.launcher.deployment.config.ConfigReader;
+import hearsay.simulations.launcher.deployment.config.Configuration;
+import hearsay.simulations.launcher.deployment.config.DirectiveRole;
+import hearsay.simulations.launcher.deployment.config.Flaw;
 import hearsay.simulations.review.shell.ProgramResult;
 import hearsay.simulations.review.shell.UnknownText;
 import hearsay.simulations.review.shell.UnsupportedScriptException;

@@ -1,8 +1,8 @@
 package hearsay.simulations.review.manifest;
 
-import hearsay.simulations.deployment.config.Configuration;
-import hearsay.simulations.deployment.config.Flaw;
-import hearsay.simulations.deployment.config.ProcessRules;
+import hearsay.simulations.launcher.deployment.config.Configuration;
+import hearsay.simulations.launcher.deployment.config.Flaw;
+import hearsay.simulations.launcher.deployment.config.ProcessRules;
 import hearsay.simulations.review.shell.UnknownText;
 import java.util.ArrayList;
 import java.util.List;

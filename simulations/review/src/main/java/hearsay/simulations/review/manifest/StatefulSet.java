@@ -1,6 +1,6 @@
 package hearsay.simulations.review.manifest;
 
-import hearsay.simulations.deployment.config.Flaw;
+import hearsay.simulations.launcher.deployment.config.Flaw;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

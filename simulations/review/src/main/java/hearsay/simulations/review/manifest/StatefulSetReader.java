@@ -1,7 +1,7 @@
 package hearsay.simulations.review.manifest;
 
-import hearsay.simulations.deployment.Notices;
-import hearsay.simulations.deployment.config.Flaw;
+import hearsay.simulations.launcher.deployment.Notices;
+import hearsay.simulations.launcher.deployment.config.Flaw;
 import hearsay.simulations.review.manifest.ServerSpec.Volume;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

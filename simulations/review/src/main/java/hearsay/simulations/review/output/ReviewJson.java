@@ -1,12 +1,12 @@
 package hearsay.simulations.review.output;
 
 import hearsay.simulations.console.IndentedJson;
-import hearsay.simulations.deployment.Deployment;
-import hearsay.simulations.deployment.IgnoredLine;
-import hearsay.simulations.deployment.Member;
-import hearsay.simulations.deployment.MonitorSettings;
-import hearsay.simulations.deployment.Notice;
-import hearsay.simulations.deployment.Setting;
+import hearsay.simulations.launcher.deployment.Deployment;
+import hearsay.simulations.launcher.deployment.IgnoredLine;
+import hearsay.simulations.launcher.deployment.Member;
+import hearsay.simulations.launcher.deployment.MonitorSettings;
+import hearsay.simulations.launcher.deployment.Notice;
+import hearsay.simulations.launcher.deployment.Setting;
 import hearsay.simulations.review.analysis.Failure;
 import hearsay.simulations.review.analysis.OperatorCommand;
 import hearsay.simulations.review.analysis.Remedy;

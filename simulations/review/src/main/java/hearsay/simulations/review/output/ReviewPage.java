@@ -3,8 +3,8 @@ package hearsay.simulations.review.output;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import hearsay.simulations.console.IndentedJson;
-import hearsay.simulations.deployment.Deployment;
-import hearsay.simulations.deployment.MonitorSettings;
+import hearsay.simulations.launcher.deployment.Deployment;
+import hearsay.simulations.launcher.deployment.MonitorSettings;
 import hearsay.simulations.page.Page;
 import hearsay.simulations.page.RunData;
 import hearsay.simulations.review.trial.TrialScenario;

@@ -1,8 +1,8 @@
 package hearsay.simulations.review.output;
 
 import hearsay.simulations.console.Table;
-import hearsay.simulations.deployment.IgnoredLine;
-import hearsay.simulations.deployment.Notice;
+import hearsay.simulations.launcher.deployment.IgnoredLine;
+import hearsay.simulations.launcher.deployment.Notice;
 import hearsay.simulations.review.verdict.Finding;
 import hearsay.simulations.review.verdict.Review;
 import hearsay.simulations.review.verdict.ReviewAnswer;

@@ -4,7 +4,7 @@ import static hearsay.simulations.review.pods.StagedFiles.EXECUTABLE;
 import static hearsay.simulations.review.pods.StagedFiles.READABLE;
 
 import hearsay.simulations.console.CommandFailedException;
-import hearsay.simulations.program.LocalSystem;
+import hearsay.simulations.launcher.program.LocalSystem;
 import hearsay.simulations.review.manifest.Image;
 import java.io.IOException;
 import java.io.UncheckedIOException;

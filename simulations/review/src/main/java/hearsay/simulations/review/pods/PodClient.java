@@ -1,7 +1,7 @@
 package hearsay.simulations.review.pods;
 
-import hearsay.simulations.program.RespConnection;
-import hearsay.simulations.program.RespConnection.ErrorReplyException;
+import hearsay.simulations.launcher.program.RespConnection;
+import hearsay.simulations.launcher.program.RespConnection.ErrorReplyException;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,8 +1,8 @@
 package hearsay.simulations.review.scripts;
 
 import hearsay.simulations.console.CommandFailedException;
-import hearsay.simulations.deployment.Notices;
-import hearsay.simulations.program.LocalSystem;
+import hearsay.simulations.launcher.deployment.Notices;
+import hearsay.simulations.launcher.program.LocalSystem;
 import hearsay.simulations.review.manifest.Field;
 import hearsay.simulations.review.manifest.Image;
 import hearsay.simulations.review.manifest.ManifestException;

@@ -1,6 +1,6 @@
 package hearsay.simulations.review.shell;
 
-import hearsay.simulations.deployment.config.ConfigLine;
+import hearsay.simulations.launcher.deployment.config.ConfigLine;
 
 /// The placeholder for a value that the manifests do not show, such as a Secret. A script may pass
 /// it on, but must not branch on its content.

@@ -1,6 +1,6 @@
 package hearsay.simulations.review.trial;
 
-import hearsay.simulations.deployment.Deployment;
+import hearsay.simulations.launcher.deployment.Deployment;
 import hearsay.simulations.review.analysis.Failure;
 import hearsay.simulations.world.World;
 import java.time.Duration;

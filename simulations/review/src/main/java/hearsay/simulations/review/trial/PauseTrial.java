@@ -1,6 +1,6 @@
 package hearsay.simulations.review.trial;
 
-import hearsay.simulations.deployment.Member;
+import hearsay.simulations.launcher.deployment.Member;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

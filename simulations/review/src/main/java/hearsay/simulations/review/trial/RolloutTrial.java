@@ -1,7 +1,7 @@
 package hearsay.simulations.review.trial;
 
-import hearsay.simulations.timeline.State;
-import hearsay.simulations.timeline.Timeline;
+import hearsay.simulations.observer.timeline.State;
+import hearsay.simulations.observer.timeline.Timeline;
 import hearsay.simulations.world.World;
 import java.time.Duration;
 import java.util.List;

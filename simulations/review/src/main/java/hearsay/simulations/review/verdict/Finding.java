@@ -1,6 +1,6 @@
 package hearsay.simulations.review.verdict;
 
-import hearsay.simulations.deployment.Deployment;
+import hearsay.simulations.launcher.deployment.Deployment;
 import hearsay.simulations.review.analysis.Failure;
 import hearsay.simulations.review.analysis.FailureCause;
 import hearsay.simulations.review.analysis.Impact;

@@ -1,9 +1,9 @@
 package hearsay.simulations.review.verdict;
 
 import hearsay.simulations.binary.ServerException;
-import hearsay.simulations.deployment.Deployment;
-import hearsay.simulations.deployment.Member;
-import hearsay.simulations.deployment.Notices;
+import hearsay.simulations.launcher.deployment.Deployment;
+import hearsay.simulations.launcher.deployment.Member;
+import hearsay.simulations.launcher.deployment.Notices;
 import hearsay.simulations.review.analysis.HealthCheck;
 import hearsay.simulations.review.analysis.OperatorCommand;
 import hearsay.simulations.review.analysis.Remedy;

@@ -1,7 +1,7 @@
 package hearsay.simulations.review.verdict;
 
-import hearsay.simulations.deployment.IgnoredLine;
-import hearsay.simulations.deployment.Notice;
+import hearsay.simulations.launcher.deployment.IgnoredLine;
+import hearsay.simulations.launcher.deployment.Notice;
 import hearsay.simulations.review.kubernetes.Findings;
 import hearsay.simulations.review.kubernetes.KubernetesAnswer;
 import hearsay.simulations.review.kubernetes.Outcome;

@@ -1,7 +1,7 @@
 package hearsay.simulations.review.verdict;
 
 import hearsay.simulations.binary.ServerProgram;
-import hearsay.simulations.deployment.Deployment;
+import hearsay.simulations.launcher.deployment.Deployment;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package hearsay.simulations.review.verdict;
 
 import hearsay.simulations.binary.ServerPlan;
-import hearsay.simulations.deployment.Deployment;
+import hearsay.simulations.launcher.deployment.Deployment;
 import hearsay.simulations.review.analysis.DoubleFailures;
 import hearsay.simulations.review.analysis.Remedy;
 import hearsay.simulations.review.trial.PartitionTrial;

@@ -1,16 +1,16 @@
 package hearsay.simulations.review.verdict;
 
-import hearsay.simulations.deployment.Deployment;
-import hearsay.simulations.deployment.Member;
-import hearsay.simulations.deployment.MonitorSettings;
-import hearsay.simulations.deployment.Setting;
+import hearsay.simulations.launcher.deployment.Deployment;
+import hearsay.simulations.launcher.deployment.Member;
+import hearsay.simulations.launcher.deployment.MonitorSettings;
+import hearsay.simulations.launcher.deployment.Setting;
 import hearsay.simulations.review.analysis.DoubleFailures;
 import hearsay.simulations.review.analysis.FailureCause;
 import hearsay.simulations.review.analysis.OperatorCommand;
 import hearsay.simulations.review.analysis.Remedy;
 import hearsay.simulations.review.trial.FailureTrials;
 import hearsay.simulations.review.trial.PartitionTrial;
-import hearsay.simulations.text.Durations;
+import hearsay.simulations.faults.text.Durations;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package hearsay.simulations.review.verdict;
 
 import hearsay.simulations.binary.ServerException;
-import hearsay.simulations.deployment.Deployment;
-import hearsay.simulations.deployment.Notices;
+import hearsay.simulations.launcher.deployment.Deployment;
+import hearsay.simulations.launcher.deployment.Notices;
 import hearsay.simulations.review.analysis.DoubleFailures;
 import hearsay.simulations.review.analysis.Failure;
 import hearsay.simulations.review.analysis.Remedy;

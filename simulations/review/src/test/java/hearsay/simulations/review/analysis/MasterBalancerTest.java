@@ -3,11 +3,11 @@ package hearsay.simulations.review.analysis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.gossip.model.SlotSet;
-import hearsay.simulations.deployment.Address;
-import hearsay.simulations.deployment.Deployment;
-import hearsay.simulations.deployment.Member;
-import hearsay.simulations.deployment.Place;
-import hearsay.simulations.deployment.Setting;
+import hearsay.simulations.launcher.deployment.Address;
+import hearsay.simulations.launcher.deployment.Deployment;
+import hearsay.simulations.launcher.deployment.Member;
+import hearsay.simulations.launcher.deployment.Place;
+import hearsay.simulations.launcher.deployment.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,8 +3,8 @@ package hearsay.simulations.review.oracle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.client.connection.Reply;
-import hearsay.simulations.deployment.Address;
-import hearsay.simulations.process.reshard.NodeRequestException;
+import hearsay.simulations.launcher.deployment.Address;
+import hearsay.simulations.launcher.process.reshard.NodeRequestException;
 import hearsay.tiers.Eventually;
 import java.time.Duration;
 import java.util.ArrayList;

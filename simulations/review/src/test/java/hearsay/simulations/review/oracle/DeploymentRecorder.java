@@ -2,7 +2,7 @@ package hearsay.simulations.review.oracle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.launch.CommandLines;
+import hearsay.simulations.launcher.command.CommandLines;
 import hearsay.simulations.review.ReviewCommand;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -2,9 +2,9 @@ package hearsay.simulations.review.oracle;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import hearsay.simulations.deployment.Inventory;
-import hearsay.simulations.deployment.input.InventoryReader;
-import hearsay.simulations.deployment.places.PlacesFile;
+import hearsay.simulations.launcher.deployment.Inventory;
+import hearsay.simulations.launcher.deployment.input.InventoryReader;
+import hearsay.simulations.launcher.deployment.places.PlacesFile;
 import hearsay.simulations.review.kubernetes.DataProfile;
 import hearsay.simulations.review.kubernetes.KubernetesReviewer;
 import hearsay.simulations.review.kubernetes.ManifestSettings;

@@ -2,7 +2,7 @@ package hearsay.simulations.review.oracle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.process.ParallelTasks;
+import hearsay.simulations.launcher.process.ParallelTasks;
 import hearsay.simulations.review.oracle.ReviewComparison.Agreement;
 import hearsay.simulations.review.verdict.ReviewEffort;
 import hearsay.tiers.ExternalTools;

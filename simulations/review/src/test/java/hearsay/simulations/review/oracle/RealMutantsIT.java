@@ -2,7 +2,7 @@ package hearsay.simulations.review.oracle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.process.ParallelTasks;
+import hearsay.simulations.launcher.process.ParallelTasks;
 import hearsay.tiers.Soak;
 import java.nio.file.Files;
 import java.nio.file.Path;

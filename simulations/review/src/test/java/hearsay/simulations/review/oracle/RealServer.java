@@ -2,11 +2,11 @@ package hearsay.simulations.review.oracle;
 
 import hearsay.client.connection.Endpoint;
 import hearsay.client.connection.Reply;
-import hearsay.simulations.deployment.Address;
-import hearsay.simulations.process.Signal;
-import hearsay.simulations.process.reshard.ClusterConnections;
-import hearsay.simulations.process.reshard.NodeLink;
-import hearsay.simulations.process.reshard.NodeRequestException;
+import hearsay.simulations.launcher.deployment.Address;
+import hearsay.simulations.launcher.process.Signal;
+import hearsay.simulations.launcher.process.reshard.ClusterConnections;
+import hearsay.simulations.launcher.process.reshard.NodeLink;
+import hearsay.simulations.launcher.process.reshard.NodeRequestException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package hearsay.simulations.review.oracle;
 
-import hearsay.simulations.deployment.Inventory;
-import hearsay.simulations.deployment.input.InventoryReader;
-import hearsay.simulations.deployment.places.PlacesFile;
+import hearsay.simulations.launcher.deployment.Inventory;
+import hearsay.simulations.launcher.deployment.input.InventoryReader;
+import hearsay.simulations.launcher.deployment.places.PlacesFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

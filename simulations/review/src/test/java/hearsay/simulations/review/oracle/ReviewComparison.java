@@ -2,9 +2,9 @@ package hearsay.simulations.review.oracle;
 
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.Table;
-import hearsay.simulations.deployment.Inventory;
-import hearsay.simulations.deployment.Notice;
-import hearsay.simulations.deployment.Setting;
+import hearsay.simulations.launcher.deployment.Inventory;
+import hearsay.simulations.launcher.deployment.Notice;
+import hearsay.simulations.launcher.deployment.Setting;
 import hearsay.simulations.review.oracle.DeploymentSpec.Defect;
 import hearsay.simulations.review.verdict.Review;
 import hearsay.simulations.review.verdict.ReviewEffort;

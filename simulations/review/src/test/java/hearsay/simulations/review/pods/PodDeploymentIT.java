@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import hearsay.simulations.program.LocalSystem;
+import hearsay.simulations.launcher.program.LocalSystem;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -3,7 +3,7 @@ package hearsay.simulations.review.scripts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.simulations.deployment.Notice;
+import hearsay.simulations.launcher.deployment.Notice;
 import hearsay.simulations.review.manifest.Assumptions;
 import hearsay.simulations.review.manifest.ManifestReader;
 import hearsay.simulations.review.manifest.Observations;

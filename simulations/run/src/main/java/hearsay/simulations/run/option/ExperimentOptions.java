@@ -4,7 +4,7 @@ import hearsay.simulations.console.FileException;
 import hearsay.simulations.console.IndentedJson;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
-import hearsay.simulations.realtime.WorldKind;
+import hearsay.simulations.run.realtime.WorldKind;
 import hearsay.simulations.runner.SeedRange;
 import hearsay.simulations.sim.SeedsOption;
 import java.io.IOException;

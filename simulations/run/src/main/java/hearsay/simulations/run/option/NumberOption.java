@@ -1,7 +1,7 @@
 package hearsay.simulations.run.option;
 
 import hearsay.simulations.console.TimeOption;
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.faults.fault.Quantities;
 import java.time.Duration;
 import picocli.CommandLine.TypeConversionException;
 

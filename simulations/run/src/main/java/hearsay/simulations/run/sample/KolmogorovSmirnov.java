@@ -1,6 +1,6 @@
 package hearsay.simulations.run.sample;
 
-import hearsay.simulations.statistics.Sample;
+import hearsay.simulations.console.statistics.Sample;
 import java.util.List;
 
 /// The two-sample Kolmogorov-Smirnov test, which compares whole distributions rather than only

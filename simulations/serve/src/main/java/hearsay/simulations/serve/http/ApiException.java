@@ -1,7 +1,7 @@
 package hearsay.simulations.serve.http;
 
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.web.HttpResponse;
+import hearsay.simulations.console.web.HttpResponse;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

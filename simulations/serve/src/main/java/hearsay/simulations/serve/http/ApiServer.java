@@ -2,9 +2,9 @@ package hearsay.simulations.serve.http;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
-import hearsay.simulations.web.FormData;
-import hearsay.simulations.web.HttpResponse;
-import hearsay.simulations.web.RequestGuard;
+import hearsay.simulations.console.web.FormData;
+import hearsay.simulations.console.web.HttpResponse;
+import hearsay.simulations.console.web.RequestGuard;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

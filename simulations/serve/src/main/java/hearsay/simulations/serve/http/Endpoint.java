@@ -1,6 +1,6 @@
 package hearsay.simulations.serve.http;
 
-import hearsay.simulations.web.HttpResponse;
+import hearsay.simulations.console.web.HttpResponse;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;

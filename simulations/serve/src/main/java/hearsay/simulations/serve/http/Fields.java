@@ -1,7 +1,7 @@
 package hearsay.simulations.serve.http;
 
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.fault.Quantities;
+import hearsay.simulations.faults.fault.Quantities;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,7 +1,7 @@
 package hearsay.simulations.serve.http;
 
 import com.sun.net.httpserver.HttpHandler;
-import hearsay.simulations.web.LoopbackServer;
+import hearsay.simulations.console.web.LoopbackServer;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import hearsay.node.fault.ReceivedBytes;
 import hearsay.node.fault.Timers;
 import hearsay.node.link.Link;
 import hearsay.node.link.LinkListener;
-import hearsay.simulations.embedded.LinkConditions;
+import hearsay.simulations.testkit.embedded.LinkConditions;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Map;

@@ -7,7 +7,7 @@ import hearsay.node.link.LinkListener;
 import hearsay.node.net.TcpLinks;
 import hearsay.node.proxy.NodeAddress;
 import hearsay.node.proxy.RelayListener;
-import hearsay.simulations.group.GroupNode;
+import hearsay.simulations.testkit.group.GroupNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.HashMap;

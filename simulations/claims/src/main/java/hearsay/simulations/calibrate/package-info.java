@@ -1,3 +1,0 @@
-/// `hearsay check calibrate`: measures how fast a real server handles its data.
-@org.jspecify.annotations.NullMarked
-package hearsay.simulations.calibrate;

@@ -1,3 +1,0 @@
-/// The metrics that claims can use: how they are collected from a run, named, and aggregated.
-@org.jspecify.annotations.NullMarked
-package hearsay.simulations.claim.metric;

@@ -1,0 +1,3 @@
+/// `hearsay check calibrate`: measures how fast a real server handles its data.
+@org.jspecify.annotations.NullMarked
+package hearsay.simulations.claims.calibrate;

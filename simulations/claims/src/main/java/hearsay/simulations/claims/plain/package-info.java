@@ -1,0 +1,3 @@
+/// Real servers that run without the launcher.
+@org.jspecify.annotations.NullMarked
+package hearsay.simulations.claims.plain;

@@ -1,3 +1,0 @@
-/// Real servers that run without the launcher.
-@org.jspecify.annotations.NullMarked
-package hearsay.simulations.plain;

@@ -1,0 +1,56 @@
+package hearsay.simulations.console.web;
+
+import com.sun.net.httpserver.HttpExchange;
+import hearsay.simulations.console.JsonObject;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+
+/// An HTTP response.
+///
+/// @param status the HTTP status code
+/// @param contentType the content type, including the charset
+public record HttpResponse(int status, String contentType, byte[] content) {
+
+    private static final String JSON = "application/json; charset=utf-8";
+
+    public static HttpResponse json(String text) {
+        return json(200, text);
+    }
+
+    public static HttpResponse json(int status, String text) {
+        return new HttpResponse(status, JSON, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public static HttpResponse html(String text) {
+        return new HttpResponse(
+                200, "text/html; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public static HttpResponse text(String text) {
+        return new HttpResponse(
+                200, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /// Returns a response that reports the result of a user's action.
+    public static HttpResponse message(String text) {
+        return json(new JsonObject().put("said", text).toString());
+    }
+
+    /// Returns an error response with a message for the user.
+    public static HttpResponse error(int status, String reason) {
+        return json(status, new JsonObject().put("error", reason).toString());
+    }
+
+    /// Sends this response. It must not be cached, framed or taken for another content type.
+    public void send(HttpExchange exchange) throws IOException {
+        exchange.getResponseHeaders().set("Content-Type", contentType);
+        exchange.getResponseHeaders().set("Cache-Control", "no-store");
+        exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
+        exchange.getResponseHeaders().set("X-Frame-Options", "DENY");
+        exchange.sendResponseHeaders(status, content.length);
+        try (OutputStream out = exchange.getResponseBody()) {
+            out.write(content);
+        }
+    }
+}

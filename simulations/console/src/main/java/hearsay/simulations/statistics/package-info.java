@@ -1,3 +1,0 @@
-/// Summary statistics. Every median and percentile that Hearsay reports is defined here.
-@org.jspecify.annotations.NullMarked
-package hearsay.simulations.statistics;

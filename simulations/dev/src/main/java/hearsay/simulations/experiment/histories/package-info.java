@@ -1,8 +1,0 @@
-/// Differential testing: runs the same random history on real servers and on Hearsay, and compares
-/// what nodes and clients see after each step.
-/// [hearsay.simulations.experiment.histories.runner.Side] is the interface shared by cluster and
-/// Sentinel deployments.
-@NullMarked
-package hearsay.simulations.experiment.histories;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Histories of a master, its replicas and the Sentinels that monitor them.
-@NullMarked
-package hearsay.simulations.experiment.histories.sentinels;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// Experiments that repeatedly inject faults into clusters of real processes and measure the
-/// effects.
-@NullMarked
-package hearsay.simulations.experiment;
-
-import org.jspecify.annotations.NullMarked;

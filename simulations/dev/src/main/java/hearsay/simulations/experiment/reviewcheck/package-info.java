@@ -1,5 +1,0 @@
-/// Checks a review's predictions for a cluster on real processes.
-@NullMarked
-package hearsay.simulations.experiment.reviewcheck;
-
-import org.jspecify.annotations.NullMarked;

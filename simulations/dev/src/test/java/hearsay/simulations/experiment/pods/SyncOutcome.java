@@ -1,8 +1,0 @@
-package hearsay.simulations.experiment.pods;
-
-/// The result of a full sync under writes. A kill takes precedence over a loop.
-enum SyncOutcome {
-    SYNCS,
-    LOOPS,
-    KILLED
-}

@@ -1,3 +1,0 @@
-/// Tests of nodes on real ports, using standard clients and tools.
-@org.jspecify.annotations.NullMarked
-package hearsay.simulations.real;

@@ -1,3 +1,0 @@
-/// Text from and for users: reads the files that they provide, and formats durations and sizes.
-@org.jspecify.annotations.NullMarked
-package hearsay.simulations.text;

@@ -1,3 +1,0 @@
-/// Shell completion for `hearsay`, generated from the command definitions.
-@org.jspecify.annotations.NullMarked
-package hearsay.simulations.completion;

@@ -1,3 +1,0 @@
-/// Assigns members to machines and zones, from a places file or from their addresses.
-@org.jspecify.annotations.NullMarked
-package hearsay.simulations.deployment.places;

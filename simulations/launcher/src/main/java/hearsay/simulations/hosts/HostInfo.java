@@ -1,6 +1,0 @@
-package hearsay.simulations.hosts;
-
-/// A running agent, as it describes itself.
-///
-/// @param cpuId equal for agents that share their cores, see [CpuSetId]; empty if unknown
-record HostInfo(KnownHost host, String version, String cpuId) {}

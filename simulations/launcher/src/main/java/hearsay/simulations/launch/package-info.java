@@ -1,5 +1,0 @@
-/// The `hearsay` commands that launch, change, break and stop a cluster of real processes.
-@NullMarked
-package hearsay.simulations.launch;
-
-import org.jspecify.annotations.NullMarked;

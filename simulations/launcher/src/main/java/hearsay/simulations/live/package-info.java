@@ -1,3 +1,0 @@
-/// The live web page for a running cluster of real processes.
-@org.jspecify.annotations.NullMarked
-package hearsay.simulations.live;

@@ -1,4 +1,0 @@
-package hearsay.simulations.machines;
-
-/// Marks a message or event that Akka serializes with Jackson. No other class is deserialized.
-public interface JsonSerializable {}

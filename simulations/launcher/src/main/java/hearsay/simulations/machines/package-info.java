@@ -1,6 +1,0 @@
-/// Clusters that span several machines: node placement, and how commands reach the agent on each
-/// machine.
-@NullMarked
-package hearsay.simulations.machines;
-
-import org.jspecify.annotations.NullMarked;

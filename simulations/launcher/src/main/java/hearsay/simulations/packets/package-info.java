@@ -1,6 +1,0 @@
-/// A network namespace and an address for each node, and a relay that forwards every packet between
-/// them. This allows network faults to be injected for any kind of node.
-@NullMarked
-package hearsay.simulations.packets;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// The processes of a launched cluster: their directories and state file, and how they are started,
-/// found, paused, stopped and queried.
-@NullMarked
-package hearsay.simulations.process;
-
-import org.jspecify.annotations.NullMarked;

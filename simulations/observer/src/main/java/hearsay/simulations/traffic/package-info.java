@@ -1,3 +1,0 @@
-/// The messages between the processes of a run, described for pictures and diagrams.
-@org.jspecify.annotations.NullMarked
-package hearsay.simulations.traffic;

@@ -1,9 +1,0 @@
-package hearsay.simulations.realtime;
-
-import hearsay.simulations.scenario.RunResult;
-import java.util.Optional;
-
-/// The result of one run on real processes. Unlike a simulated run, it cannot be reproduced.
-///
-/// @param recovery the recovery from the first crash of a master; empty if none crashed
-public record RealRunOutcome(RunResult result, Optional<Recovery> recovery) {}

@@ -1,6 +1,0 @@
-/// Runs scenarios on real processes: their faults, their clients, and the invariants that can be
-/// checked from outside.
-@NullMarked
-package hearsay.simulations.realtime;
-
-import org.jspecify.annotations.NullMarked;

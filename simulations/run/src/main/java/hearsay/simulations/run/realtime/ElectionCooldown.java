@@ -1,0 +1,55 @@
+package hearsay.simulations.run.realtime;
+
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.EventNames;
+import hearsay.simulations.observer.eventlog.WorldEvent;
+import hearsay.simulations.scenario.RunResult;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/// Waits between two runs on one cluster until no node remembers winning an election, so that every
+/// run starts like the first.
+public final class ElectionCooldown {
+
+    /// Number of node timeouts for which Redis remembers an election. See the pauses-in-turn
+    /// scenario.
+    private static final int COOLDOWN_TIMEOUTS = 4;
+
+    private ElectionCooldown() {}
+
+    /// @param previous the run that has just ended
+    public static void await(RunResult previous) throws InterruptedException {
+        long cooldownNanos =
+                COOLDOWN_TIMEOUTS * previous.scenario().world().nodeTimeout().toNanos();
+        OptionalLong latest = lastRememberedElectionNanos(previous.eventLog().entries());
+        if (latest.isPresent())
+            TimeUnit.NANOSECONDS.sleep(latest.getAsLong() + cooldownNanos - previous.nanos());
+    }
+
+    /// Returns the time of the last election won by a node that is now a replica. Only such nodes
+    /// are affected by the cooldown.
+    private static OptionalLong lastRememberedElectionNanos(List<EventLogEntry> entries) {
+        Map<String, Long> electedAt = new TreeMap<>();
+        Map<String, Long> demotedWinners = new TreeMap<>();
+        for (EventLogEntry entry : entries) {
+            String node = entry.source();
+            switch (entry.type()) {
+                case EventNames.ELECTED -> electedAt.put(node, entry.nanos());
+                case WorldEvent.CRASH, WorldEvent.RESTART -> {
+                    electedAt.remove(node);
+                    demotedWinners.remove(node);
+                }
+                case WorldEvent.BECOMES_REPLICA -> {
+                    Long electedNanos = electedAt.get(node);
+                    if (electedNanos != null) demotedWinners.put(node, electedNanos);
+                }
+                case WorldEvent.BECOMES_MASTER -> demotedWinners.remove(node);
+                default -> {}
+            }
+        }
+        return demotedWinners.values().stream().mapToLong(Long::longValue).max();
+    }
+}

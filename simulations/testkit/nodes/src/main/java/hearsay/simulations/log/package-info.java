@@ -1,3 +1,0 @@
-/// Logging for the libraries that the test kit's nodes run on.
-@org.jspecify.annotations.NullMarked
-package hearsay.simulations.log;

@@ -1,4 +1,0 @@
-/// Patches the JDK's classes so that simulated threads reach the simulation instead of the
-/// operating system.
-@org.jspecify.annotations.NullMarked
-package hearsay.simulations.jvm.patch;

@@ -1,3 +1,0 @@
-/// Threads, monitors and clocks of simulated applications, driven by a world's event queue.
-@org.jspecify.annotations.NullMarked
-package hearsay.simulations.jvm.thread;
