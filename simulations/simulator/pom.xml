@@ -70,7 +70,7 @@
       <!-- PreloadLibrary compiles these sources on the user's machine. -->
       <resource>
         <directory>src/main/c</directory>
-        <targetPath>hearsay/simulations/preload</targetPath>
+        <targetPath>hearsay/simulations/simulator/world/preload</targetPath>
       </resource>
     </resources>
   </build>

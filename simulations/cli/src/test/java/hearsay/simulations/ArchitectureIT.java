@@ -1,4 +1,5 @@
 package hearsay.simulations;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
@@ -21,18 +22,18 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import hearsay.client.connection.NettyLoop;
 import hearsay.node.fault.ClientFaults;
 import hearsay.node.host.HostedPrimary;
-import hearsay.simulations.answer.StateText;
-import hearsay.simulations.check.Metric;
-import hearsay.simulations.check.MetricId;
-import hearsay.simulations.check.Reading;
-import hearsay.simulations.check.RequestFailure;
+import hearsay.simulations.simulator.answer.StateText;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.metric.Reading;
+import hearsay.simulations.simulator.judge.history.RequestFailure;
 import hearsay.simulations.observer.eventlog.EventLog;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.testkit.group.Backend;
 import hearsay.simulations.testkit.group.Group;
 import hearsay.simulations.testkit.hosting.NodeGroup;
-import hearsay.simulations.limit.Bound;
-import hearsay.simulations.limit.Judgement;
+import hearsay.simulations.simulator.judge.limit.Bound;
+import hearsay.simulations.simulator.judge.limit.Judgement;
 import hearsay.simulations.launcher.process.Signal;
 import hearsay.simulations.faults.testbed.Machines;
 import hearsay.simulations.faults.testbed.Network;
@@ -40,7 +41,7 @@ import hearsay.simulations.faults.testbed.Processes;
 import hearsay.simulations.faults.testbed.ScenarioTestbed;
 import hearsay.simulations.faults.testbed.Testbed;
 import hearsay.simulations.observer.timeline.State;
-import hearsay.simulations.world.Host;
+import hearsay.simulations.simulator.world.Host;
 import hearsay.tiers.ComputeOnly;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -116,7 +117,7 @@ class ArchitectureIT {
                             "hearsay.node.host..",
                             "hearsay.node.remote..",
                             "hearsay.sentinel.host..",
-                            "hearsay.simulations.sim..")
+                            "hearsay.simulations.simulator.command.sim..")
                     .or(
                             isPartOf(
                                     "testkit",
@@ -133,13 +134,13 @@ class ArchitectureIT {
     private static final DescribedPredicate<JavaClass> SIMULATOR_SHELL =
             resideInAnyPackage(
                     "hearsay.simulations.campaign..",
-                    "hearsay.simulations.preload..",
-                    "hearsay.simulations.report..",
-                    "hearsay.simulations.rerun..",
-                    "hearsay.simulations.runner..",
-                    "hearsay.simulations.sim..",
-                    "hearsay.simulations.specification..",
-                    "hearsay.simulations.usercode..");
+                    "hearsay.simulations.simulator.world.preload..",
+                    "hearsay.simulations.simulator.output.report..",
+                    "hearsay.simulations.simulator.experiment.rerun..",
+                    "hearsay.simulations.simulator.experiment.runner..",
+                    "hearsay.simulations.simulator.command.sim..",
+                    "hearsay.simulations.simulator.command.specification..",
+                    "hearsay.simulations.simulator.load.usercode..");
 
     /// The deterministic code: the simulator without its command line, its web page, and the code
     /// that starts real servers.
@@ -174,7 +175,21 @@ class ArchitectureIT {
     }
 
     @Test
-    void nothing_in_a_release_depends_on_dev() {
+void stages_of_a_run_use_only_earlier_stages() {
+List<String> stages = Stream.of("world", "judge", "load", "run", "answer", "experiment", "output", "command").map(stage -> "hearsay.simulations.simulator." + stage + "..").toList();
+for (int i = 0; i < stages.size() - 1; i++)
+noClasses().that().resideInAPackage(stages.get(i)).should().dependOnClassesThat()
+.resideInAnyPackage(stages.subList(i + 1, stages.size()).toArray(String[]::new)).check(PRODUCTION_CLASSES);
+}
+
+/// The other packages have classes that the manual or claim files name.
+@Test
+void package_names_its_module() {
+for (String module : MODULES.subList(MODULES.indexOf("faults"), MODULES.indexOf("cli")))
+classes().that(isPartOf(module)).should().resideInAnyPackage("hearsay.simulations." + module + "..", "hearsay.simulations.(junit|reply|syntax|campaign)", "hearsay.simulations.claim.work").check(PRODUCTION_CLASSES);
+}
+
+@Test void nothing_in_a_release_depends_on_dev() {
         noClasses()
                 .that(isPartOf("dev").negate())
                 .should()
@@ -219,7 +234,7 @@ class ArchitectureIT {
         var testbeds =
                 assignableTo(Testbed.class)
                         .or(assignableTo(Processes.class))
-                        .or(resideInAnyPackage("hearsay.simulations.world.."));
+                        .or(resideInAnyPackage("hearsay.simulations.simulator.world.."));
         noClasses()
                 .that(DescribedPredicate.not(testbeds))
                 .should()
@@ -263,8 +278,8 @@ class ArchitectureIT {
                 .that(
                         judges.or(
                                 isOneOf(
-                                        "hearsay.simulations.answer.Verdict",
-                                        "hearsay.simulations.report.Decision")))
+                                        "hearsay.simulations.simulator.answer.Verdict",
+                                        "hearsay.simulations.simulator.output.report.Decision")))
                 .should()
                 .accessTargetWhere(
                         DescribedPredicate.describe(
@@ -282,7 +297,7 @@ class ArchitectureIT {
     void number_of_a_bound_stays_with_its_judge() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage("hearsay.simulations.limit")
+                .resideOutsideOfPackage("hearsay.simulations.simulator.judge.limit")
                 .and()
                 .haveNameNotMatching(".*\\.(LimitCheck|Question|ClaimOutcome)")
                 .should()
@@ -578,12 +593,12 @@ class ArchitectureIT {
         noClasses()
                 .that()
                 .resideInAnyPackage(
-                        "hearsay.simulations.answer..",
-                        "hearsay.simulations.metric..",
-                        "hearsay.simulations.shard..",
-                        "hearsay.simulations.recovery..",
-                        "hearsay.simulations.limit..",
-                        "hearsay.simulations.rerun..")
+                        "hearsay.simulations.simulator.answer..",
+                        "hearsay.simulations.simulator.judge.metric..", "hearsay.simulations.simulator.judge.measure..",
+                        "hearsay.simulations.simulator.judge.shard..",
+                        "hearsay.simulations.simulator.judge.recovery..",
+                        "hearsay.simulations.simulator.judge.limit..",
+                        "hearsay.simulations.simulator.experiment.rerun..")
                 .should()
                 .dependOnClassesThat()
                 .belongToAnyOf(EventLogEntry.class)
@@ -615,11 +630,7 @@ class ArchitectureIT {
         noClasses()
                 .that()
                 .resideInAnyPackage(
-                        "..simulations.shard",
-                        "..simulations.metric",
-                        "..simulations.recovery",
-                        "..simulations.check",
-                        "..simulations.answer")
+                        "..simulator.judge..", "..simulator.answer")
                 .should()
                 .callMethod(RequestFailure.class, "message")
                 .check(PRODUCTION_CLASSES);

@@ -3,8 +3,8 @@ package hearsay.simulations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioFormatter;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
+import hearsay.simulations.simulator.run.syntax.ScenarioFormatter;
 import hearsay.tiers.StoredData;
 import java.io.IOException;
 import java.nio.file.Files;

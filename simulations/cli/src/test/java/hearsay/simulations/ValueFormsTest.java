@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import hearsay.node.host.HeapSize;
 import hearsay.simulations.faults.fault.ClientFaultSyntax;
 import hearsay.simulations.faults.fault.Latency;
-import hearsay.simulations.sim.SeedsOption;
+import hearsay.simulations.simulator.command.sim.SeedsOption;
 import hearsay.simulations.faults.syntax.ImmediateFault;
 import java.lang.reflect.Field;
 import java.time.Duration;

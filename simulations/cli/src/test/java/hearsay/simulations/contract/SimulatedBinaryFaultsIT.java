@@ -1,9 +1,9 @@
 package hearsay.simulations.contract;
 
-import hearsay.simulations.binary.ServerProgram;
-import hearsay.simulations.scenario.RealServers;
-import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.sim.ServerOption;
+import hearsay.simulations.simulator.world.binary.ServerProgram;
+import hearsay.simulations.simulator.run.syntax.RealServers;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.command.sim.ServerOption;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import java.util.List;

@@ -1,6 +1,6 @@
 package hearsay.simulations.contract;
 
-import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.tiers.ComputeOnly;
 
 @ComputeOnly

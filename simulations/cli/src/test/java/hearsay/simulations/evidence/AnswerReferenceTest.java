@@ -3,10 +3,10 @@ package hearsay.simulations.evidence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.Launcher;
-import hearsay.simulations.answer.Outcome;
+import hearsay.simulations.simulator.answer.Outcome;
 import hearsay.simulations.console.CommandFailedException;
-import hearsay.simulations.doubt.Doubt.Kind;
-import hearsay.simulations.doubt.Doubt.Level;
+import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
+import hearsay.simulations.simulator.world.doubt.Doubt.Level;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

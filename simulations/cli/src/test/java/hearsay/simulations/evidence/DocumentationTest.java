@@ -2,8 +2,8 @@ package hearsay.simulations.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.check.Invariants;
-import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.simulator.judge.invariant.Invariants;
+import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package hearsay.simulations.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.check.StandardMetrics;
+import hearsay.simulations.simulator.judge.invariant.StandardMetrics;
 import hearsay.simulations.faults.fault.Topology;
 import hearsay.simulations.observer.protocol.ProtocolEvents;
 import hearsay.simulations.observer.status.Observer;

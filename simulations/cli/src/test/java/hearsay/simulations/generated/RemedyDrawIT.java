@@ -2,13 +2,13 @@ package hearsay.simulations.generated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.answer.Harm;
-import hearsay.simulations.check.MetricId;
-import hearsay.simulations.runner.Experiment;
-import hearsay.simulations.runner.SeedRange;
-import hearsay.simulations.runner.SeedResult;
-import hearsay.simulations.runner.Variant;
-import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.simulator.answer.Harm;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.experiment.runner.Experiment;
+import hearsay.simulations.simulator.experiment.runner.SeedRange;
+import hearsay.simulations.simulator.experiment.runner.SeedResult;
+import hearsay.simulations.simulator.experiment.runner.Variant;
+import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Randomized;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package hearsay.simulations.generated;
 
 import com.typesafe.config.ConfigFactory;
 import hearsay.node.config.Directives;
-import hearsay.simulations.world.ModelledDirectives;
+import hearsay.simulations.simulator.world.ModelledDirectives;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

@@ -15,7 +15,7 @@ import hearsay.simulations.explain.report.Explanation;
 import hearsay.simulations.explain.report.ExplanationJson;
 import hearsay.simulations.explain.report.ExplanationText;
 import hearsay.simulations.explain.report.IncidentPage;
-import hearsay.simulations.page.ReportOption;
+import hearsay.simulations.simulator.output.page.ReportOption;
 import hearsay.simulations.faults.text.TextFileReader;
 import java.io.IOException;
 import java.io.PrintWriter;

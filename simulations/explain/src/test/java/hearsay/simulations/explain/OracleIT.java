@@ -2,10 +2,10 @@ package hearsay.simulations.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.binary.ServerException;
-import hearsay.simulations.preload.PreloadedProgram;
-import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.simulator.world.binary.ServerException;
+import hearsay.simulations.simulator.world.preload.PreloadedProgram;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import hearsay.simulations.search.DrawnScenarios;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.tiers.ComputeOnly;

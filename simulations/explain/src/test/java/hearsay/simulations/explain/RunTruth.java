@@ -1,16 +1,16 @@
 package hearsay.simulations.explain;
 
 import hearsay.node.port.Log;
-import hearsay.simulations.belief.ProcessCondition;
-import hearsay.simulations.binary.ServerProgram;
-import hearsay.simulations.check.LostWrites;
+import hearsay.simulations.simulator.judge.belief.ProcessCondition;
+import hearsay.simulations.simulator.world.binary.ServerProgram;
+import hearsay.simulations.simulator.judge.history.LostWrites;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.LogLine;
 import hearsay.simulations.observer.eventlog.WorldEvent;
-import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.scenario.RealServers;
-import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.run.syntax.RealServers;
+import hearsay.simulations.simulator.run.RunResult;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.observer.serverlog.LoggedLine;
 import hearsay.simulations.faults.syntax.FaultFormatter;
 import java.io.Serializable;

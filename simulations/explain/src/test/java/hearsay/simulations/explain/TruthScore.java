@@ -1,6 +1,6 @@
 package hearsay.simulations.explain;
 
-import hearsay.simulations.belief.ProcessCondition;
+import hearsay.simulations.simulator.judge.belief.ProcessCondition;
 import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.explain.align.Node;
 import hearsay.simulations.explain.cause.Cause;

@@ -18,7 +18,7 @@ import hearsay.simulations.review.kubernetes.Topic;
 import hearsay.simulations.review.manifest.Assumptions;
 import hearsay.simulations.review.manifest.ManifestReader;
 import hearsay.simulations.review.manifest.Manifests;
-import hearsay.simulations.world.DataRates;
+import hearsay.simulations.simulator.world.DataRates;
 import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -3,11 +3,11 @@ package hearsay.simulations.review;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.answer.OutcomeReport;
+import hearsay.simulations.simulator.answer.OutcomeReport;
 import hearsay.simulations.launcher.command.CommandLines;
-import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.io.PrintWriter;

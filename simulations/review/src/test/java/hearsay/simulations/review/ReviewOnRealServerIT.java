@@ -9,7 +9,7 @@ import hearsay.simulations.review.ReviewCommandIT.CommandResult;
 import hearsay.simulations.review.analysis.Failure;
 import hearsay.simulations.review.trial.FailureTrial;
 import hearsay.simulations.review.trial.ScenarioWriter;
-import hearsay.simulations.sim.ServerOption;
+import hearsay.simulations.simulator.command.sim.ServerOption;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import java.io.IOException;

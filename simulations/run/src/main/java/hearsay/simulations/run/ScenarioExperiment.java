@@ -1,9 +1,9 @@
 package hearsay.simulations.run;
 
-import hearsay.simulations.answer.Verdict;
-import hearsay.simulations.check.InvariantResult;
-import hearsay.simulations.check.Metric;
-import hearsay.simulations.check.MetricId;
+import hearsay.simulations.simulator.answer.Verdict;
+import hearsay.simulations.simulator.judge.invariant.InvariantResult;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.observer.eventlog.EventLog;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.EventLogFormatter;
@@ -20,9 +20,9 @@ import hearsay.simulations.run.realtime.RealRunOutcome;
 import hearsay.simulations.run.realtime.RealScenarioRun;
 import hearsay.simulations.run.realtime.ScenarioLauncher;
 import hearsay.simulations.run.realtime.ScenarioProgressBar;
-import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.world.WorldPlan;
+import hearsay.simulations.simulator.run.RunResult;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.world.WorldPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

@@ -1,6 +1,6 @@
 package hearsay.simulations.run;
 
-import hearsay.simulations.check.MetricId;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.console.Table;
 import hearsay.simulations.run.realtime.Recovery;
 import hearsay.simulations.run.realtime.WorldKind;

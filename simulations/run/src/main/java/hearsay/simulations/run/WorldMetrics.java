@@ -1,9 +1,9 @@
 package hearsay.simulations.run;
 
-import hearsay.simulations.check.Metric;
-import hearsay.simulations.check.MetricId;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.run.realtime.WorldKind;
-import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.simulator.run.RunResult;
 import java.util.List;
 
 /// The metrics of a scenario in one world.

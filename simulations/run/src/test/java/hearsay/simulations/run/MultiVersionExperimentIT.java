@@ -2,9 +2,9 @@ package hearsay.simulations.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.check.MetricId;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.launcher.command.CommandLines;
-import hearsay.simulations.world.WorldPlan;
+import hearsay.simulations.simulator.world.WorldPlan;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;

@@ -2,8 +2,8 @@ package hearsay.simulations.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.check.Metric;
-import hearsay.simulations.check.MetricId;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.console.IndentedJson;
 import hearsay.simulations.console.statistics.MedianConfidenceInterval;
 import java.util.ArrayList;

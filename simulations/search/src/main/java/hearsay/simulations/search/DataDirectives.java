@@ -1,7 +1,7 @@
 package hearsay.simulations.search;
 
 import hearsay.gossip.version.Release;
-import hearsay.simulations.step.ReleaseRanges;
+import hearsay.simulations.simulator.run.step.ReleaseRanges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;

@@ -1,8 +1,8 @@
 package hearsay.simulations.search;
 
-import hearsay.simulations.check.Invariants;
-import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.simulator.judge.invariant.Invariants;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

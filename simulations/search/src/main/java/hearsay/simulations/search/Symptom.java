@@ -1,9 +1,9 @@
 package hearsay.simulations.search;
 
-import hearsay.simulations.check.InvariantResult;
-import hearsay.simulations.runner.LocalSeedRunner;
-import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.simulator.judge.invariant.InvariantResult;
+import hearsay.simulations.simulator.experiment.runner.LocalSeedRunner;
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,9 +1,9 @@
 package hearsay.simulations.search;
 
 import hearsay.gossip.model.Slot;
-import hearsay.simulations.check.Invariants;
-import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.simulator.judge.invariant.Invariants;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

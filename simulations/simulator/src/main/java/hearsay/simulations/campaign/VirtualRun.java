@@ -3,7 +3,7 @@ package hearsay.simulations.campaign;
 import hearsay.node.fault.CommandLog;
 import hearsay.node.fault.LoggedCommand;
 import hearsay.simulations.faults.fault.ClientFaultSyntax;
-import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.simulator.run.RunResult;
 import java.util.List;
 import java.util.Map;
 

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.client.demonstration.Entry;
 import hearsay.client.routing.RedisClient;
-import hearsay.simulations.answer.Answer;
-import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.simulator.answer.Answer;
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import hearsay.simulations.syntax.InvalidScenarioException;
-import hearsay.simulations.usercode.UserClasses;
+import hearsay.simulations.simulator.load.usercode.UserClasses;
 import hearsay.tiers.ComputeOnly;
 import java.io.File;
 import java.io.IOException;

@@ -96,7 +96,7 @@ final class BundledClasses {
 
     private static @Nullable URL findInVirtualTime(String name) {
         return name.startsWith("hearsay/simulations/virtual/")
-                        || name.startsWith("hearsay/simulations/virtual/jvm/")
+                        
                 ? LOADER.getResource(name)
                 : null;
     }

@@ -19,7 +19,7 @@ class PackagedIT {
     void the_simulator_and_its_libraries_are_not_on_the_class_path() {
         assertThatThrownBy(() -> Class.forName("akka.actor.Actor"))
                 .isInstanceOf(ClassNotFoundException.class);
-        assertThatThrownBy(() -> Class.forName("hearsay.simulations.world.World"))
+        assertThatThrownBy(() -> Class.forName("hearsay.simulations.simulator.world.World"))
                 .isInstanceOf(ClassNotFoundException.class);
     }
 

@@ -1,8 +1,8 @@
 package hearsay.simulations.virtual;
 
-import hearsay.simulations.runner.Variant;
-import hearsay.simulations.world.RulesClass;
-import hearsay.simulations.world.RulesPlan;
+import hearsay.simulations.simulator.experiment.runner.Variant;
+import hearsay.simulations.simulator.world.RulesClass;
+import hearsay.simulations.simulator.world.RulesPlan;
 import java.io.File;
 import java.net.URISyntaxException;
 import java.nio.file.Files;

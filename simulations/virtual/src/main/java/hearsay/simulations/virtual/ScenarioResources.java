@@ -1,6 +1,6 @@
 package hearsay.simulations.virtual;
 
-import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import java.io.IOException;
 import java.net.JarURLConnection;
 import java.net.URISyntaxException;

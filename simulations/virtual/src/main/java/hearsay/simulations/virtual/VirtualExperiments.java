@@ -2,7 +2,7 @@ package hearsay.simulations.virtual;
 
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.testkit.hosting.Experiments;
-import hearsay.simulations.specification.ProtocolTest;
+import hearsay.simulations.simulator.command.specification.ProtocolTest;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package hearsay.simulations.virtual;
 
 import hearsay.rules.ProtocolRules;
-import hearsay.simulations.doubt.Doubt.Kind;
+import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
 import hearsay.tiers.ExternalTools;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package hearsay.simulations.virtual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.sim.SimCommand;
+import hearsay.simulations.simulator.command.sim.SimCommand;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Randomized;
 import java.io.IOException;

@@ -3,12 +3,12 @@ package hearsay.simulations.virtual;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.simulations.answer.OutcomeReport;
-import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioFile;
-import hearsay.simulations.scenario.ScenarioFormatter;
+import hearsay.simulations.simulator.answer.OutcomeReport;
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.run.RunResult;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.ScenarioFile;
+import hearsay.simulations.simulator.run.syntax.ScenarioFormatter;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.tiers.ComputeOnly;
 import java.io.IOException;

@@ -13,7 +13,7 @@ import hearsay.simulations.claims.plain.ServerProgram;
 import hearsay.simulations.run.option.ExperimentOptions;
 import hearsay.simulations.faults.text.ByteSizes;
 import hearsay.simulations.faults.text.Durations;
-import hearsay.simulations.world.DataRates;
+import hearsay.simulations.simulator.world.DataRates;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;

@@ -1,7 +1,7 @@
 package hearsay.simulations.claims.calibrate;
 
 import hearsay.simulations.console.statistics.Sample;
-import hearsay.simulations.world.DataRates;
+import hearsay.simulations.simulator.world.DataRates;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 

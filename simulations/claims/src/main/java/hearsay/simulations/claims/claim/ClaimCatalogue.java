@@ -3,7 +3,7 @@ package hearsay.simulations.claims.claim;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import hearsay.simulations.console.CommandFailedException;
-import hearsay.simulations.scenario.ResourceDirectory;
+import hearsay.simulations.simulator.run.syntax.ResourceDirectory;
 import hearsay.simulations.faults.text.InputException;
 import hearsay.simulations.faults.text.TextFileReader;
 import java.io.IOException;

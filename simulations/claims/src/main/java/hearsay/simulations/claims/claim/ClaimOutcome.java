@@ -1,16 +1,16 @@
 package hearsay.simulations.claims.claim;
 
-import hearsay.simulations.answer.LimitResult;
-import hearsay.simulations.answer.Outcome;
-import hearsay.simulations.answer.Verdict;
-import hearsay.simulations.check.Invariants;
-import hearsay.simulations.check.Reading;
+import hearsay.simulations.simulator.answer.LimitResult;
+import hearsay.simulations.simulator.answer.Outcome;
+import hearsay.simulations.simulator.answer.Verdict;
+import hearsay.simulations.simulator.judge.invariant.Invariants;
+import hearsay.simulations.simulator.judge.metric.Reading;
 import hearsay.simulations.claims.claim.metric.MetricQuery;
 import hearsay.simulations.claims.claim.metric.RunMetrics;
 import hearsay.simulations.console.CommandFailedException;
-import hearsay.simulations.limit.Bound;
-import hearsay.simulations.limit.Judgement;
-import hearsay.simulations.pattern.SessionLine;
+import hearsay.simulations.simulator.judge.limit.Bound;
+import hearsay.simulations.simulator.judge.limit.Judgement;
+import hearsay.simulations.simulator.load.pattern.SessionLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,14 +2,14 @@ package hearsay.simulations.claims.claim;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import hearsay.simulations.check.Metric;
-import hearsay.simulations.check.MetricId;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.claims.claim.metric.MetricQuery;
-import hearsay.simulations.page.Page;
-import hearsay.simulations.page.RunData;
-import hearsay.simulations.pattern.SessionLine;
-import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.simulator.output.page.Page;
+import hearsay.simulations.simulator.output.page.RunData;
+import hearsay.simulations.simulator.load.pattern.SessionLine;
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.EnumMap;

@@ -1,6 +1,6 @@
 package hearsay.simulations.claims.claim;
 
-import hearsay.simulations.limit.Bound;
+import hearsay.simulations.simulator.judge.limit.Bound;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;

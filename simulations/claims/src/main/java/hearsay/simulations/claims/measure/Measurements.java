@@ -1,8 +1,8 @@
 package hearsay.simulations.claims.measure;
 
 import hearsay.node.host.HeapSize;
-import hearsay.simulations.check.Metric;
-import hearsay.simulations.check.MetricId;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.launcher.program.NodeKind;
 import hearsay.simulations.run.realtime.WorldKind;

@@ -3,7 +3,7 @@ package hearsay.simulations.claims.claim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.evidence.Checkout;
-import hearsay.simulations.pattern.SessionLine;
+import hearsay.simulations.simulator.load.pattern.SessionLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

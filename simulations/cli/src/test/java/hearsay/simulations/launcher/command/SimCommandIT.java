@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import hearsay.simulations.Launcher;
 import hearsay.simulations.console.Terminal;
-import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.io.PrintWriter;

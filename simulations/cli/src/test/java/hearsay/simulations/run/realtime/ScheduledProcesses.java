@@ -4,7 +4,7 @@ import hearsay.simulations.observer.eventlog.EventLog;
 import hearsay.simulations.helpers.contract.ContractCluster;
 import hearsay.simulations.helpers.contract.SocketWire;
 import hearsay.simulations.helpers.contract.Wire;
-import hearsay.simulations.world.WorldPlan;
+import hearsay.simulations.simulator.world.WorldPlan;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 

@@ -16,7 +16,7 @@ import hearsay.simulations.clients.verdict.Judgement;
 import hearsay.simulations.console.FileException;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.faults.fault.Topology;
-import hearsay.simulations.page.Page;
+import hearsay.simulations.simulator.output.page.Page;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

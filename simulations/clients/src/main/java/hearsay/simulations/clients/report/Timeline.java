@@ -6,7 +6,7 @@ import hearsay.simulations.clients.driver.Call;
 import hearsay.simulations.clients.driver.Order;
 import hearsay.simulations.clients.run.CellResult;
 import hearsay.simulations.clients.servers.Mark;
-import hearsay.simulations.page.Page;
+import hearsay.simulations.simulator.output.page.Page;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

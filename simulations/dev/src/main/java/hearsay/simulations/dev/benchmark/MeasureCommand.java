@@ -1,7 +1,7 @@
 package hearsay.simulations.dev.benchmark;
 
 import hearsay.node.host.HeapSize;
-import hearsay.simulations.binary.ServerException;
+import hearsay.simulations.simulator.world.binary.ServerException;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonReport;
@@ -15,7 +15,7 @@ import hearsay.simulations.claims.measure.RankMeasurement;
 import hearsay.simulations.claims.measure.Readings;
 import hearsay.simulations.claims.measure.ScriptMeasurement;
 import hearsay.simulations.claims.measure.SnapshotMeasurement;
-import hearsay.simulations.preload.PreloadedProgram;
+import hearsay.simulations.simulator.world.preload.PreloadedProgram;
 import hearsay.simulations.launcher.program.NodeKind;
 import hearsay.simulations.run.realtime.WorldKind;
 import hearsay.simulations.run.option.ExperimentOptions;

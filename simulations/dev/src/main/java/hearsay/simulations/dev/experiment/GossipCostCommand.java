@@ -2,10 +2,10 @@ package hearsay.simulations.dev.experiment;
 
 import hearsay.gossip.bus.BusMessage;
 import hearsay.node.bus.WireSize;
-import hearsay.simulations.answer.ReferenceValue;
-import hearsay.simulations.network.Tap;
-import hearsay.simulations.world.World;
-import hearsay.simulations.world.WorldPlan;
+import hearsay.simulations.simulator.answer.ReferenceValue;
+import hearsay.simulations.simulator.world.network.Tap;
+import hearsay.simulations.simulator.world.World;
+import hearsay.simulations.simulator.world.WorldPlan;
 import java.util.List;
 import picocli.CommandLine.Command;
 

@@ -1,7 +1,7 @@
 package hearsay.simulations.dev.experiment;
 
-import hearsay.simulations.answer.ReferenceValue;
-import hearsay.simulations.world.WorldPlan;
+import hearsay.simulations.simulator.answer.ReferenceValue;
+import hearsay.simulations.simulator.world.WorldPlan;
 import java.util.List;
 import picocli.CommandLine.Command;
 

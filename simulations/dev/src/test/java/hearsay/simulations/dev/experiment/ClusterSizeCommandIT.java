@@ -2,7 +2,7 @@ package hearsay.simulations.dev.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.world.WorldPlan;
+import hearsay.simulations.simulator.world.WorldPlan;
 import hearsay.tiers.ComputeOnly;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.helpers.Browser;
-import hearsay.simulations.world.WorldPlan;
+import hearsay.simulations.simulator.world.WorldPlan;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Soak;
 import java.io.PrintWriter;

@@ -3,7 +3,7 @@ package hearsay.simulations.dev.experiment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.world.WorldPlan;
+import hearsay.simulations.simulator.world.WorldPlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import org.junit.jupiter.api.DisplayName;

@@ -1,6 +1,6 @@
 package hearsay.simulations.launcher.command;
 
-import hearsay.simulations.binary.ServerException;
+import hearsay.simulations.simulator.world.binary.ServerException;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.CommandOptions;
 import hearsay.simulations.console.FileException;
@@ -12,8 +12,8 @@ import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.StandardOutput;
 import hearsay.simulations.console.TerminalWriter;
 import hearsay.simulations.console.ValueConverter;
-import hearsay.simulations.runtime.SimulationBlockedException;
-import hearsay.simulations.scenario.HeapExhaustedError;
+import hearsay.simulations.simulator.world.scheduler.SimulationBlockedException;
+import hearsay.simulations.simulator.run.HeapExhaustedError;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.faults.text.ByteSizes;
 import hearsay.simulations.faults.text.InputException;

@@ -2,7 +2,7 @@ package hearsay.simulations.launcher.command;
 
 import hearsay.simulations.launcher.completion.CommandOption;
 import hearsay.simulations.launcher.completion.Shell;
-import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package hearsay.simulations.launcher.command;
 
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.belief.ProcessCondition;
+import hearsay.simulations.simulator.judge.belief.ProcessCondition;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.launcher.process.DirectiveCheck;

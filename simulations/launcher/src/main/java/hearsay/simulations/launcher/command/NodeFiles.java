@@ -3,7 +3,7 @@ package hearsay.simulations.launcher.command;
 import hearsay.gossip.topology.ClusterPlan;
 import hearsay.gossip.topology.ClusterPlan.PlannedNode;
 import hearsay.gossip.topology.NodesConfGenerator;
-import hearsay.simulations.binary.BusProtection;
+import hearsay.simulations.simulator.world.binary.BusProtection;
 import hearsay.simulations.launcher.process.ClusterCertificates;
 import hearsay.simulations.launcher.process.PendingLaunch;
 import hearsay.simulations.launcher.process.PrivateNetwork;

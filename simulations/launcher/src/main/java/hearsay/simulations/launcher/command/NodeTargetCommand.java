@@ -1,6 +1,6 @@
 package hearsay.simulations.launcher.command;
 
-import hearsay.simulations.belief.ProcessCondition;
+import hearsay.simulations.simulator.judge.belief.ProcessCondition;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.faults.fault.LiveTargetResolver;

@@ -1,6 +1,6 @@
 package hearsay.simulations.launcher.command;
 
-import hearsay.simulations.belief.ProcessCondition;
+import hearsay.simulations.simulator.judge.belief.ProcessCondition;
 import hearsay.simulations.faults.nemesis.NodeControl;
 import hearsay.simulations.launcher.process.NodeStatus.Condition;
 import java.io.PrintWriter;

@@ -2,7 +2,7 @@ package hearsay.simulations.launcher.command;
 
 import hearsay.gossip.topology.ClusterPlan;
 import hearsay.node.host.HeapSize;
-import hearsay.simulations.binary.ServerException;
+import hearsay.simulations.simulator.world.binary.ServerException;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.CommandOptions;
 import hearsay.simulations.console.JsonOption;
@@ -13,7 +13,7 @@ import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.launcher.deployment.ReportedVersion;
 import hearsay.simulations.faults.fault.Topology;
-import hearsay.simulations.preload.ServerExecutable;
+import hearsay.simulations.simulator.world.preload.ServerExecutable;
 import hearsay.simulations.launcher.process.ClusterConditions;
 import hearsay.simulations.launcher.process.ClusterJournal;
 import hearsay.simulations.launcher.process.ClusterOverview;

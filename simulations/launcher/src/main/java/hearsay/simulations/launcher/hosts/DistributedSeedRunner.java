@@ -1,10 +1,10 @@
 package hearsay.simulations.launcher.hosts;
 
 import com.typesafe.config.Config;
-import hearsay.simulations.runner.SeedRange;
-import hearsay.simulations.runner.SeedResult;
-import hearsay.simulations.runner.SeedRunner;
-import hearsay.simulations.sim.SeedProgressBar;
+import hearsay.simulations.simulator.experiment.runner.SeedRange;
+import hearsay.simulations.simulator.experiment.runner.SeedResult;
+import hearsay.simulations.simulator.experiment.runner.SeedRunner;
+import hearsay.simulations.simulator.command.sim.SeedProgressBar;
 import hearsay.simulations.launcher.workers.CampaignJournal;
 import hearsay.simulations.launcher.workers.CampaignSpec;
 import hearsay.simulations.launcher.workers.Coordinator;

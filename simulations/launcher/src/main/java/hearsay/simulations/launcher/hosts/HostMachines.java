@@ -2,10 +2,10 @@ package hearsay.simulations.launcher.hosts;
 
 import com.typesafe.config.ConfigFactory;
 import hearsay.simulations.console.StateDirectory;
-import hearsay.simulations.runner.SeedRunner;
-import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.sim.Machines;
-import hearsay.simulations.sim.SeedProgressBar;
+import hearsay.simulations.simulator.experiment.runner.SeedRunner;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.command.sim.Machines;
+import hearsay.simulations.simulator.command.sim.SeedProgressBar;
 import hearsay.simulations.launcher.workers.CampaignSpec;
 import java.io.IOException;
 

@@ -1,7 +1,7 @@
 package hearsay.simulations.launcher.live;
 
-import hearsay.simulations.ask.CommandConsole;
-import hearsay.simulations.ask.CommandConsole.Step;
+import hearsay.simulations.simulator.run.ask.CommandConsole;
+import hearsay.simulations.simulator.run.ask.CommandConsole.Step;
 import hearsay.simulations.launcher.process.LaunchedMember;
 import java.io.IOException;
 import java.net.SocketTimeoutException;

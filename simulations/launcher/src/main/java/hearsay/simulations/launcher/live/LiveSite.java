@@ -2,9 +2,9 @@ package hearsay.simulations.launcher.live;
 
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.page.LiveData;
-import hearsay.simulations.page.Page;
-import hearsay.simulations.page.PageData;
+import hearsay.simulations.simulator.output.page.LiveData;
+import hearsay.simulations.simulator.output.page.Page;
+import hearsay.simulations.simulator.output.page.PageData;
 import hearsay.simulations.launcher.process.ClusterOverview.Row;
 import hearsay.simulations.launcher.process.LaunchedClusterView;
 import hearsay.simulations.launcher.process.OpenSlots;

@@ -1,7 +1,7 @@
 package hearsay.simulations.launcher.process;
 
 import hearsay.gossip.model.SlotSet;
-import hearsay.simulations.belief.ProcessCondition;
+import hearsay.simulations.simulator.judge.belief.ProcessCondition;
 import hearsay.simulations.launcher.packets.DirectedLink;
 import hearsay.simulations.launcher.process.ClusterOverview.Row;
 import hearsay.simulations.launcher.reshard.ClusterNodesLine;

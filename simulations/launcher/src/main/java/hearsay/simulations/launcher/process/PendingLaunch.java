@@ -1,10 +1,10 @@
 package hearsay.simulations.launcher.process;
 
-import hearsay.simulations.binary.BusProtection;
-import hearsay.simulations.binary.ServerException;
+import hearsay.simulations.simulator.world.binary.BusProtection;
+import hearsay.simulations.simulator.world.binary.ServerException;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.FileException;
-import hearsay.simulations.preload.PreloadedProgram;
+import hearsay.simulations.simulator.world.preload.PreloadedProgram;
 import hearsay.simulations.launcher.program.NodeKind;
 import java.io.IOException;
 import java.nio.file.Files;

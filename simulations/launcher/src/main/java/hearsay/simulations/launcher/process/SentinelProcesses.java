@@ -5,7 +5,7 @@ import hearsay.node.config.ClusterSettings;
 import hearsay.node.host.FreePorts;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.launcher.program.NodeKind;
-import hearsay.simulations.world.SentinelPlan;
+import hearsay.simulations.simulator.world.SentinelPlan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

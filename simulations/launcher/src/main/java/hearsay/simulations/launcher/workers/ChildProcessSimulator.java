@@ -2,7 +2,7 @@ package hearsay.simulations.launcher.workers;
 
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.launcher.program.LocalSystem;
-import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.simulator.experiment.runner.SeedResult;
 import hearsay.simulations.launcher.workers.SeedsCommand.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;

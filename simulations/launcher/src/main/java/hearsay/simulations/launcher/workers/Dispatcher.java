@@ -11,7 +11,7 @@ import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.receptionist.ServiceKey;
 import hearsay.simulations.launcher.machines.JsonSerializable;
-import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.simulator.experiment.runner.SeedResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package hearsay.simulations.launcher.workers;
 
-import hearsay.simulations.binary.ServerPlan;
-import hearsay.simulations.runner.Exploration.Probe;
-import hearsay.simulations.runner.LocalExplorer;
-import hearsay.simulations.runner.LocalSeedRunner;
-import hearsay.simulations.runner.SeedResult;
-import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.runner.WorldPool;
-import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.simulator.world.binary.ServerPlan;
+import hearsay.simulations.simulator.experiment.runner.Exploration.Probe;
+import hearsay.simulations.simulator.experiment.runner.LocalExplorer;
+import hearsay.simulations.simulator.experiment.runner.LocalSeedRunner;
+import hearsay.simulations.simulator.experiment.runner.SeedResult;
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.experiment.runner.WorldPool;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

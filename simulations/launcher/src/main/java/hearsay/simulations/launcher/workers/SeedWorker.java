@@ -7,7 +7,7 @@ import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.delivery.ConsumerController;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.simulator.experiment.runner.SeedResult;
 import hearsay.simulations.launcher.workers.Dispatcher.WorkItem;
 import java.util.List;
 

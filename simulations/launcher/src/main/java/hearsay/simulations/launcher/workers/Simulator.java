@@ -1,6 +1,6 @@
 package hearsay.simulations.launcher.workers;
 
-import hearsay.simulations.runner.SeedResult;
+import hearsay.simulations.simulator.experiment.runner.SeedResult;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;

@@ -3,10 +3,10 @@ package hearsay.simulations.launcher.hosts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.typesafe.config.ConfigFactory;
-import hearsay.simulations.runner.SeedRange;
-import hearsay.simulations.runner.SeedResult;
-import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.sim.SeedProgressBar;
+import hearsay.simulations.simulator.experiment.runner.SeedRange;
+import hearsay.simulations.simulator.experiment.runner.SeedResult;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
+import hearsay.simulations.simulator.command.sim.SeedProgressBar;
 import hearsay.simulations.launcher.workers.CampaignSpec;
 import hearsay.simulations.launcher.workers.InProcessSimulator;
 import hearsay.simulations.launcher.workers.Simulator;

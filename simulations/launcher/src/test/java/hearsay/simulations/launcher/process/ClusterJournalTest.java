@@ -3,7 +3,7 @@ package hearsay.simulations.launcher.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.gossip.model.SlotSet;
-import hearsay.simulations.belief.ProcessCondition;
+import hearsay.simulations.simulator.judge.belief.ProcessCondition;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package hearsay.simulations.review.kubernetes;
 import hearsay.simulations.review.manifest.ServerConfig;
 import hearsay.simulations.review.manifest.ServerSpec;
 import hearsay.simulations.review.manifest.ServerState.Phase;
-import hearsay.simulations.world.DataRates;
+import hearsay.simulations.simulator.world.DataRates;
 import java.util.List;
 import java.util.function.Predicate;
 

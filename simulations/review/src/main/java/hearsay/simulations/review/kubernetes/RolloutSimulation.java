@@ -14,7 +14,7 @@ import hearsay.simulations.review.trial.RolloutTrial;
 import hearsay.simulations.review.trial.ScenarioWriter;
 import hearsay.simulations.review.trial.TrialScenario;
 import hearsay.simulations.syntax.InvalidScenarioException;
-import hearsay.simulations.world.DataRates;
+import hearsay.simulations.simulator.world.DataRates;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

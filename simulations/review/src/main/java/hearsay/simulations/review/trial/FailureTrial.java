@@ -2,7 +2,7 @@ package hearsay.simulations.review.trial;
 
 import hearsay.simulations.launcher.deployment.Deployment;
 import hearsay.simulations.review.analysis.Failure;
-import hearsay.simulations.world.World;
+import hearsay.simulations.simulator.world.World;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;

@@ -1,10 +1,10 @@
 package hearsay.simulations.review.trial;
 
-import hearsay.simulations.check.Invariants;
-import hearsay.simulations.check.MetricId;
+import hearsay.simulations.simulator.judge.invariant.Invariants;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.review.analysis.Failure;
-import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.run.RunResult;
 import java.time.Duration;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package hearsay.simulations.review.trial;
 
 import hearsay.simulations.observer.timeline.State;
 import hearsay.simulations.observer.timeline.Timeline;
-import hearsay.simulations.world.World;
+import hearsay.simulations.simulator.world.World;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package hearsay.simulations.review.verdict;
 
-import hearsay.simulations.binary.ServerException;
+import hearsay.simulations.simulator.world.binary.ServerException;
 import hearsay.simulations.launcher.deployment.Deployment;
 import hearsay.simulations.launcher.deployment.Member;
 import hearsay.simulations.launcher.deployment.Notices;

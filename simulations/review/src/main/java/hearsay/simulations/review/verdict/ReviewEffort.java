@@ -1,6 +1,6 @@
 package hearsay.simulations.review.verdict;
 
-import hearsay.simulations.binary.ServerProgram;
+import hearsay.simulations.simulator.world.binary.ServerProgram;
 import hearsay.simulations.launcher.deployment.Deployment;
 import java.util.List;
 import java.util.Optional;

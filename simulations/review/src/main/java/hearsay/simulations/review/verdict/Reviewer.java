@@ -1,6 +1,6 @@
 package hearsay.simulations.review.verdict;
 
-import hearsay.simulations.binary.ServerPlan;
+import hearsay.simulations.simulator.world.binary.ServerPlan;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.launcher.deployment.Deployment;
 import hearsay.simulations.launcher.deployment.Health;

@@ -1,6 +1,6 @@
 package hearsay.simulations.review.verdict;
 
-import hearsay.simulations.binary.ServerException;
+import hearsay.simulations.simulator.world.binary.ServerException;
 import hearsay.simulations.launcher.deployment.Deployment;
 import hearsay.simulations.launcher.deployment.Notices;
 import hearsay.simulations.review.analysis.DoubleFailures;
@@ -12,10 +12,10 @@ import hearsay.simulations.review.trial.FailureTrials;
 import hearsay.simulations.review.trial.PartitionTrial;
 import hearsay.simulations.review.trial.PauseTrial;
 import hearsay.simulations.review.trial.ScenarioWriter;
-import hearsay.simulations.runner.WorldPool;
-import hearsay.simulations.scenario.MemoryEstimate;
+import hearsay.simulations.simulator.experiment.runner.WorldPool;
+import hearsay.simulations.simulator.run.MemoryEstimate;
 import hearsay.simulations.syntax.InvalidScenarioException;
-import hearsay.simulations.world.HeartbeatMode;
+import hearsay.simulations.simulator.world.HeartbeatMode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

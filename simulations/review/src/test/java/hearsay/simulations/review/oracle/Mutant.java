@@ -15,7 +15,7 @@ import hearsay.simulations.review.verdict.Review;
 import hearsay.simulations.review.verdict.ReviewEffort;
 import hearsay.simulations.review.verdict.ReviewQuery;
 import hearsay.simulations.review.verdict.Reviewer;
-import hearsay.simulations.world.DataRates;
+import hearsay.simulations.simulator.world.DataRates;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package hearsay.simulations.run.realtime;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.EventNames;
 import hearsay.simulations.observer.eventlog.WorldEvent;
-import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.simulator.run.RunResult;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;

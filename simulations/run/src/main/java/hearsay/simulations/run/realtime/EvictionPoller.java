@@ -1,9 +1,9 @@
 package hearsay.simulations.run.realtime;
 
-import hearsay.simulations.check.Evictions;
+import hearsay.simulations.simulator.judge.history.Evictions;
 import hearsay.simulations.launcher.process.NodeStatus;
-import hearsay.simulations.scenario.EvictionCounters;
-import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.simulator.run.EvictionCounters;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

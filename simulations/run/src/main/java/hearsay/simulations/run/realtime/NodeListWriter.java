@@ -3,8 +3,8 @@ package hearsay.simulations.run.realtime;
 import hearsay.gossip.member.NodesConf;
 import hearsay.gossip.model.Address;
 import hearsay.gossip.model.Slot;
-import hearsay.simulations.world.ObservedNode;
-import hearsay.simulations.world.WorldPlan;
+import hearsay.simulations.simulator.world.ObservedNode;
+import hearsay.simulations.simulator.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.List;
 

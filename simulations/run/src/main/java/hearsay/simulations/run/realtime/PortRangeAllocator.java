@@ -4,7 +4,7 @@ import hearsay.node.host.FreePorts;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.launcher.process.SentinelProcesses;
 import hearsay.simulations.launcher.program.NodeKind;
-import hearsay.simulations.world.WorldPlan;
+import hearsay.simulations.simulator.world.WorldPlan;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 

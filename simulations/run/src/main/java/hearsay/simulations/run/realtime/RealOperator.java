@@ -5,7 +5,7 @@ import hearsay.gossip.migration.OtherDatabases;
 import hearsay.simulations.launcher.process.ProcessOperator;
 import hearsay.simulations.launcher.program.RespConnection;
 import hearsay.simulations.faults.testbed.ClientConnection;
-import hearsay.simulations.world.WorldPlan;
+import hearsay.simulations.simulator.world.WorldPlan;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package hearsay.simulations.run.realtime;
 
-import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.simulator.run.RunResult;
 import java.util.Optional;
 
 /// The result of one run on real processes. Unlike a simulated run, it cannot be reproduced.

@@ -1,11 +1,11 @@
 package hearsay.simulations.run.realtime;
 
 import hearsay.gossip.routing.HashSlot;
-import hearsay.simulations.check.History;
-import hearsay.simulations.check.LostWrites;
-import hearsay.simulations.check.Metric;
-import hearsay.simulations.check.MetricId;
-import hearsay.simulations.check.Operation;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.history.LostWrites;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.history.Operation;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.launcher.process.ClusterOverview;
@@ -14,8 +14,8 @@ import hearsay.simulations.launcher.program.RespConnection;
 import hearsay.simulations.launcher.program.RespConnection.ErrorReplyException;
 import hearsay.simulations.launcher.reshard.ClusterNodesLine;
 import hearsay.simulations.console.statistics.Sample;
-import hearsay.simulations.world.SentinelPlan;
-import hearsay.simulations.world.WorldPlan;
+import hearsay.simulations.simulator.world.SentinelPlan;
+import hearsay.simulations.simulator.world.WorldPlan;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;

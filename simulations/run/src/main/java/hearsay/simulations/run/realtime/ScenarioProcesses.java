@@ -18,7 +18,7 @@ import hearsay.simulations.faults.testbed.Roles;
 import hearsay.simulations.faults.testbed.RuntimeKind;
 import hearsay.simulations.faults.testbed.ScenarioTestbed;
 import hearsay.simulations.faults.testbed.Target;
-import hearsay.simulations.world.WorldPlan;
+import hearsay.simulations.simulator.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import hearsay.simulations.launcher.process.ClusterOverview;
 import hearsay.simulations.launcher.process.ClusterOverview.Row;
 import hearsay.simulations.launcher.process.NodeStatus;
 import hearsay.simulations.launcher.process.SentinelStatus;
-import hearsay.simulations.world.WorldPlan;
+import hearsay.simulations.simulator.world.WorldPlan;
 import java.util.List;
 import java.util.Optional;
 

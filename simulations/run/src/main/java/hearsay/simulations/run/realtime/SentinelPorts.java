@@ -1,7 +1,7 @@
 package hearsay.simulations.run.realtime;
 
 import hearsay.simulations.launcher.process.SentinelProcesses;
-import hearsay.simulations.world.WorldPlan;
+import hearsay.simulations.simulator.world.WorldPlan;
 import java.util.List;
 import java.util.stream.IntStream;
 

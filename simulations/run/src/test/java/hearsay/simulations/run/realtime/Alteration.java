@@ -1,12 +1,12 @@
 package hearsay.simulations.run.realtime;
 
 import hearsay.gossip.bus.BusMessage;
-import hearsay.simulations.check.ClientCall;
-import hearsay.simulations.check.History;
-import hearsay.simulations.check.InvariantContext;
-import hearsay.simulations.check.Operation;
-import hearsay.simulations.check.OperationOutcome;
-import hearsay.simulations.check.RedisReply;
+import hearsay.simulations.simulator.judge.history.ClientCall;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.invariant.InvariantContext;
+import hearsay.simulations.simulator.judge.history.Operation;
+import hearsay.simulations.simulator.judge.history.OperationOutcome;
+import hearsay.simulations.simulator.judge.history.RedisReply;
 import hearsay.simulations.observer.eventlog.EntryContent;
 import hearsay.simulations.observer.eventlog.MemberEvent;
 import hearsay.simulations.observer.eventlog.SentinelMilestoneEvent;

@@ -1,15 +1,15 @@
 package hearsay.simulations.run.realtime;
 
 import hearsay.gossip.bus.BusMessage;
-import hearsay.simulations.check.CheckResults;
-import hearsay.simulations.check.History;
-import hearsay.simulations.check.InvariantContext;
-import hearsay.simulations.check.InvariantMonitor;
-import hearsay.simulations.check.InvariantResult;
-import hearsay.simulations.check.Operation;
-import hearsay.simulations.check.RunMonitor;
+import hearsay.simulations.simulator.judge.invariant.CheckResults;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.invariant.InvariantContext;
+import hearsay.simulations.simulator.judge.invariant.InvariantMonitor;
+import hearsay.simulations.simulator.judge.invariant.InvariantResult;
+import hearsay.simulations.simulator.judge.history.Operation;
+import hearsay.simulations.simulator.judge.invariant.RunMonitor;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
-import hearsay.simulations.network.Tap;
+import hearsay.simulations.simulator.world.network.Tap;
 import hearsay.simulations.observer.status.Observation;
 import java.util.Collection;
 import java.util.LinkedHashMap;

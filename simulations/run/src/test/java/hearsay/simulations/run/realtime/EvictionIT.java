@@ -2,16 +2,16 @@ package hearsay.simulations.run.realtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.answer.Outcome;
-import hearsay.simulations.answer.OutcomeReport;
-import hearsay.simulations.answer.Verdict;
-import hearsay.simulations.check.MetricId;
-import hearsay.simulations.preload.PreloadedProgram;
-import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.scenario.RealServers;
-import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.simulator.answer.Outcome;
+import hearsay.simulations.simulator.answer.OutcomeReport;
+import hearsay.simulations.simulator.answer.Verdict;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.world.preload.PreloadedProgram;
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.run.syntax.RealServers;
+import hearsay.simulations.simulator.run.RunResult;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import hearsay.tiers.ExternalTools;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

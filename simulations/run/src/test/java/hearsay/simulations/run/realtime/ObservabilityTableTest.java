@@ -2,7 +2,7 @@ package hearsay.simulations.run.realtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.check.Invariants;
+import hearsay.simulations.simulator.judge.invariant.Invariants;
 import hearsay.simulations.observer.status.Observer;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package hearsay.simulations.run.realtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.faults.fault.Fault;
-import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioCatalogue;
-import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
+import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;

@@ -2,7 +2,7 @@ package hearsay.simulations.serve.real;
 
 import hearsay.gossip.version.Release;
 import hearsay.node.proxy.OldConnections;
-import hearsay.simulations.binary.ServerException;
+import hearsay.simulations.simulator.world.binary.ServerException;
 import hearsay.simulations.faults.fault.Topology;
 import hearsay.simulations.testkit.group.Group;
 import hearsay.simulations.testkit.group.HostedCluster;
@@ -13,7 +13,7 @@ import hearsay.simulations.testkit.hosting.Hosting;
 import hearsay.simulations.testkit.hosting.Hosting.Common;
 import hearsay.simulations.testkit.hosting.ManagedGroup;
 import hearsay.simulations.testkit.hosting.ServerGroup;
-import hearsay.simulations.preload.ServerExecutable;
+import hearsay.simulations.simulator.world.preload.ServerExecutable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

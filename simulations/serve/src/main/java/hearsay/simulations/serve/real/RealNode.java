@@ -2,7 +2,7 @@ package hearsay.simulations.serve.real;
 
 import hearsay.client.connection.Reply;
 import hearsay.gossip.model.NodeId;
-import hearsay.simulations.binary.ReportedStatus;
+import hearsay.simulations.simulator.world.binary.ReportedStatus;
 import hearsay.simulations.testkit.group.GroupNode;
 import hearsay.simulations.testkit.group.KitUser;
 import hearsay.simulations.testkit.group.MemberView;

@@ -2,7 +2,7 @@ package hearsay.simulations.observer.eventlog;
 
 import hearsay.gossip.model.NodeId;
 import hearsay.node.port.Log;
-import hearsay.simulations.trace.JsonLinesWriter;
+import hearsay.simulations.simulator.judge.trace.JsonLinesWriter;
 import java.io.StringWriter;
 
 /// A fixture for event log tests: a manually set clock and named nodes 7000 to 7005.

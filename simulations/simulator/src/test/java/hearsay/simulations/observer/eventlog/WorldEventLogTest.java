@@ -3,10 +3,10 @@ package hearsay.simulations.observer.eventlog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonFactory;
-import hearsay.simulations.trace.EventLogFiles;
-import hearsay.simulations.trace.TrafficRecorder;
-import hearsay.simulations.world.World;
-import hearsay.simulations.world.WorldPlan;
+import hearsay.simulations.simulator.judge.trace.EventLogFiles;
+import hearsay.simulations.simulator.judge.trace.TrafficRecorder;
+import hearsay.simulations.simulator.world.World;
+import hearsay.simulations.simulator.world.WorldPlan;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package hearsay.simulations.virtual.jvm;
 
-import hearsay.simulations.world.SentinelPlan;
-import hearsay.simulations.world.World;
-import hearsay.simulations.world.WorldPlan;
+import hearsay.simulations.simulator.world.SentinelPlan;
+import hearsay.simulations.simulator.world.World;
+import hearsay.simulations.simulator.world.WorldPlan;
 import java.time.Duration;
 import java.util.List;
 

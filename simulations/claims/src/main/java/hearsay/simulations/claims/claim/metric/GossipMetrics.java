@@ -1,10 +1,10 @@
 package hearsay.simulations.claims.claim.metric;
 
-import hearsay.simulations.check.Metric;
-import hearsay.simulations.check.MetricId;
-import hearsay.simulations.pattern.SessionLine;
-import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.step.StepReport;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.load.pattern.SessionLine;
+import hearsay.simulations.simulator.run.RunResult;
+import hearsay.simulations.simulator.run.step.StepReport;
 import hearsay.simulations.observer.timeline.Span;
 import hearsay.simulations.observer.timeline.StateKind;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package hearsay.simulations.claims.claim.metric;
 
-import hearsay.simulations.check.Metric;
-import hearsay.simulations.check.MetricId;
-import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.run.RunResult;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;

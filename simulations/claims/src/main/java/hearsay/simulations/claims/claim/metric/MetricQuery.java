@@ -1,13 +1,13 @@
 package hearsay.simulations.claims.claim.metric;
 
-import hearsay.simulations.check.MetricId;
-import hearsay.simulations.check.Reading;
-import hearsay.simulations.check.StandardMetrics;
-import hearsay.simulations.check.Unit;
-import hearsay.simulations.limit.Aggregate;
-import hearsay.simulations.limit.Bound;
-import hearsay.simulations.limit.Judgement;
-import hearsay.simulations.limit.Limit;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.metric.Reading;
+import hearsay.simulations.simulator.judge.invariant.StandardMetrics;
+import hearsay.simulations.simulator.judge.metric.Unit;
+import hearsay.simulations.simulator.judge.limit.Aggregate;
+import hearsay.simulations.simulator.judge.limit.Bound;
+import hearsay.simulations.simulator.judge.limit.Judgement;
+import hearsay.simulations.simulator.judge.limit.Limit;
 import hearsay.simulations.faults.text.Durations;
 import java.util.List;
 import java.util.Locale;

@@ -1,10 +1,10 @@
 package hearsay.simulations.claims.claim.metric;
 
-import hearsay.simulations.check.MetricId;
-import hearsay.simulations.check.StandardMetrics;
-import hearsay.simulations.check.Unit;
-import hearsay.simulations.limit.Aggregate;
-import hearsay.simulations.scenario.OldWords;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.invariant.StandardMetrics;
+import hearsay.simulations.simulator.judge.metric.Unit;
+import hearsay.simulations.simulator.judge.limit.Aggregate;
+import hearsay.simulations.simulator.run.syntax.OldWords;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,14 +1,14 @@
 package hearsay.simulations.claims.claim.metric;
 
 import hearsay.client.demonstration.Entry;
-import hearsay.simulations.check.Evidence;
-import hearsay.simulations.check.Metric;
-import hearsay.simulations.check.MetricId;
-import hearsay.simulations.check.Reading;
-import hearsay.simulations.check.Readings;
-import hearsay.simulations.check.StandardMetrics;
-import hearsay.simulations.pattern.SessionLine;
-import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.simulator.judge.metric.Evidence;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.metric.Reading;
+import hearsay.simulations.simulator.judge.limit.Readings;
+import hearsay.simulations.simulator.judge.invariant.StandardMetrics;
+import hearsay.simulations.simulator.load.pattern.SessionLine;
+import hearsay.simulations.simulator.run.RunResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package hearsay.simulations.dev.experiment.compare;
 
-import hearsay.simulations.answer.Harm;
-import hearsay.simulations.check.InvariantResult;
-import hearsay.simulations.check.MetricId;
-import hearsay.simulations.runner.SeedResult;
-import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.simulator.answer.Harm;
+import hearsay.simulations.simulator.judge.invariant.InvariantResult;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.experiment.runner.SeedResult;
+import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.observer.timeline.Span;
 import hearsay.simulations.observer.timeline.StateKind;
 import java.util.ArrayList;

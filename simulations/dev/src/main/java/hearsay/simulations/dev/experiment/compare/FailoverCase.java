@@ -1,7 +1,7 @@
 package hearsay.simulations.dev.experiment.compare;
 
-import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -8,11 +8,11 @@ import static hearsay.simulations.run.option.NumberOption.TIMEOUT;
 
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.dev.experiment.compare.FailoverRunner.Job;
-import hearsay.simulations.metric.FailoverMetrics;
+import hearsay.simulations.simulator.judge.measure.FailoverMetrics;
 import hearsay.simulations.run.realtime.WorldKind;
 import hearsay.simulations.run.option.ExperimentOptions;
-import hearsay.simulations.runner.SeedRange;
-import hearsay.simulations.scenario.RunResult;
+import hearsay.simulations.simulator.experiment.runner.SeedRange;
+import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.console.statistics.Sample;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package hearsay.simulations.dev.experiment.compare;
 
-import hearsay.simulations.check.MetricId;
-import hearsay.simulations.doubt.Doubt.Kind;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
 import hearsay.simulations.console.statistics.Sample;
 import java.util.ArrayList;
 import java.util.List;

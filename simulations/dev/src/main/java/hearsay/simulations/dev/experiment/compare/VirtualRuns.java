@@ -1,10 +1,10 @@
 package hearsay.simulations.dev.experiment.compare;
 
 import hearsay.simulations.launcher.process.ParallelTasks;
-import hearsay.simulations.runner.SeedRange;
-import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.Scenario;
+import hearsay.simulations.simulator.experiment.runner.SeedRange;
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.run.RunResult;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.WorldEvent;
-import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.scenario.ScenarioCatalogue;
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import hearsay.tiers.ComputeOnly;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package hearsay.simulations.dev.experiment.pods;
 
-import hearsay.simulations.scenario.Study;
+import hearsay.simulations.simulator.run.scenario.Study;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import static hearsay.simulations.dev.experiment.pods.PlainDeployment.HOST;
 
 import hearsay.node.host.FreePorts;
 import hearsay.simulations.claims.plain.ServerProcess;
-import hearsay.simulations.scenario.Study;
+import hearsay.simulations.simulator.run.scenario.Study;
 import hearsay.tiers.ExternalTools;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package hearsay.simulations.dev.experiment.pods;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.check.MetricId;
-import hearsay.simulations.check.Reading;
-import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.metric.Reading;
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import hearsay.tiers.Soak;
 import java.nio.file.Path;
 import java.util.ArrayList;

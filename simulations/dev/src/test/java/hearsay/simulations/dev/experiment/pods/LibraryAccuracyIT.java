@@ -2,11 +2,11 @@ package hearsay.simulations.dev.experiment.pods;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.check.MetricId;
-import hearsay.simulations.scenario.RunPlan;
-import hearsay.simulations.scenario.Scenario;
-import hearsay.simulations.scenario.ScenarioFile;
-import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.run.RunPlan;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.ScenarioFile;
+import hearsay.simulations.simulator.run.ScenarioRun;
 import hearsay.tiers.Soak;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package hearsay.simulations.dev.experiment.pods;
 
 import static hearsay.simulations.dev.experiment.pods.OverloadSetting.FAULT_AT_SECOND;
 
-import hearsay.simulations.recovery.Recovery;
-import hearsay.simulations.scenario.RunPlan;
-import hearsay.simulations.scenario.ScenarioFile;
-import hearsay.simulations.scenario.ScenarioRun;
+import hearsay.simulations.simulator.judge.recovery.Recovery;
+import hearsay.simulations.simulator.run.RunPlan;
+import hearsay.simulations.simulator.run.syntax.ScenarioFile;
+import hearsay.simulations.simulator.run.ScenarioRun;
 import java.util.Locale;
 import java.util.TreeMap;
 

@@ -4,7 +4,7 @@ import static hearsay.simulations.dev.experiment.pods.RecordedResult.OVERESTIMAT
 import static hearsay.simulations.dev.experiment.pods.RecordedResult.PEAK_ERROR_PERCENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.check.Reading;
+import hearsay.simulations.simulator.judge.metric.Reading;
 import java.util.List;
 import java.util.Locale;
 

@@ -2,12 +2,12 @@ package hearsay.simulations.dev.experiment.pods;
 
 import static hearsay.simulations.dev.experiment.pods.SyncSetting.MB;
 
-import hearsay.simulations.check.Evidence;
-import hearsay.simulations.check.MetricId;
-import hearsay.simulations.check.Readings;
-import hearsay.simulations.runner.SeedRuns;
-import hearsay.simulations.scenario.RunResult;
-import hearsay.simulations.scenario.ScenarioFile;
+import hearsay.simulations.simulator.judge.metric.Evidence;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.limit.Readings;
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.run.RunResult;
+import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Soak;
 import java.nio.file.Files;

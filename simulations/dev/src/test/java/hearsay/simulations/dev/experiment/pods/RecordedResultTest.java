@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.simulations.check.Reading;
+import hearsay.simulations.simulator.judge.metric.Reading;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package hearsay.simulations.launcher.deployment.input;
 
-import hearsay.simulations.world.ReportedData.Reading;
+import hearsay.simulations.simulator.world.ReportedData.Reading;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Function;

@@ -3,7 +3,7 @@ package hearsay.simulations.launcher.deployment.input;
 import hearsay.node.command.Commands;
 import hearsay.node.dispatch.CommandTable;
 import hearsay.node.dispatch.Flag;
-import hearsay.simulations.world.ReportedData.Reading;
+import hearsay.simulations.simulator.world.ReportedData.Reading;
 import java.util.Optional;
 
 /// The write commands in the section Commandstats of an INFO.
@@ -25,7 +25,7 @@ record InfoWrites(InfoSample info) {
         return info.sum(InfoWrites::isWrite, "calls");
     }
 
-    /// Returns the average [hearsay.simulations.memory.DataShape#pagesPerWrite] of the calls.
+    /// Returns the average [hearsay.simulations.simulator.world.memory.DataShape#pagesPerWrite] of the calls.
     Reading pagesPerWrite(double pagesPerKey) {
         Optional<Double> calls = calls();
         if (calls.isEmpty())

@@ -2,8 +2,8 @@ package hearsay.simulations.launcher.deployment.input;
 
 import hearsay.simulations.launcher.deployment.Deployment;
 import hearsay.simulations.launcher.deployment.Member;
-import hearsay.simulations.scenario.ScenarioTargets;
-import hearsay.simulations.world.SentinelPlan;
+import hearsay.simulations.simulator.run.scenario.ScenarioTargets;
+import hearsay.simulations.simulator.world.SentinelPlan;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,9 +2,9 @@ package hearsay.simulations.virtual.jvm.net;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import hearsay.simulations.network.TcpLink;
-import hearsay.simulations.runtime.EventQueue;
-import hearsay.simulations.runtime.ScheduledTask;
+import hearsay.simulations.simulator.world.network.TcpLink;
+import hearsay.simulations.simulator.world.scheduler.EventQueue;
+import hearsay.simulations.simulator.world.scheduler.ScheduledTask;
 import java.net.StandardSocketOptions;
 import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;

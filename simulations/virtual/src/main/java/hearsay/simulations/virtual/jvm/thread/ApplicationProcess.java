@@ -1,6 +1,6 @@
 package hearsay.simulations.virtual.jvm.thread;
 
-import hearsay.simulations.world.ClientProcess;
+import hearsay.simulations.simulator.world.ClientProcess;
 import java.util.concurrent.ForkJoinPool;
 import org.jspecify.annotations.Nullable;
 

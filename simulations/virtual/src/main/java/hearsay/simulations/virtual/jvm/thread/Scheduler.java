@@ -3,7 +3,7 @@ package hearsay.simulations.virtual.jvm.thread;
 import hearsay.simulations.observer.eventlog.EventLog;
 import hearsay.simulations.virtual.jvm.jdk.IdentityHashes;
 import hearsay.simulations.virtual.jvm.jdk.JdkInternals;
-import hearsay.simulations.runtime.EventQueue;
+import hearsay.simulations.simulator.world.scheduler.EventQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

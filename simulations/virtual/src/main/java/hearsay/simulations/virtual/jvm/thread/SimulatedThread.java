@@ -2,7 +2,7 @@ package hearsay.simulations.virtual.jvm.thread;
 
 import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.virtual.jvm.jdk.Coroutine;
-import hearsay.simulations.runtime.ScheduledTask;
+import hearsay.simulations.simulator.world.scheduler.ScheduledTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

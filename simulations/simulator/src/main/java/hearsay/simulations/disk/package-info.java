@@ -1,3 +1,0 @@
-/// A simulated disk in virtual time that can lose unsynced data.
-@org.jspecify.annotations.NullMarked
-package hearsay.simulations.disk;

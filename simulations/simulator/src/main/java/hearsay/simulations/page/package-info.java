@@ -1,4 +1,0 @@
-/// The HTML report: converts a run to page data and writes the page as a single file. The browser
-/// side is in `src/main/resources/hearsay/simulations/page/`.
-@org.jspecify.annotations.NullMarked
-package hearsay.simulations.page;

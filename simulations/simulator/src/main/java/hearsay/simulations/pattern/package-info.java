@@ -1,5 +1,0 @@
-/// Demonstrations of the patterns in [hearsay.client.pattern], for use in scenarios: `kind = lock`
-/// runs the lock pattern. The package [hearsay.client.demonstration] explains how to write one;
-/// register its name in [hearsay.simulations.pattern.Demonstrations].
-@org.jspecify.annotations.NullMarked
-package hearsay.simulations.pattern;

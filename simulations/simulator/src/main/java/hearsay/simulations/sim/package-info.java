@@ -1,3 +1,0 @@
-/// The commands `sim` and `replay`, and the options that other commands share with them.
-@org.jspecify.annotations.NullMarked
-package hearsay.simulations.sim;

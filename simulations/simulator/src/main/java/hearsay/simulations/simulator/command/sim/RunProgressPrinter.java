@@ -1,0 +1,43 @@
+package hearsay.simulations.simulator.command.sim;
+
+import hearsay.simulations.console.TerminalWriter;
+import hearsay.simulations.simulator.run.RunProgress;
+import java.io.PrintWriter;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/// Prints the progress of a single long run to standard error: in one changing line on a terminal,
+/// and otherwise in a line each minute.
+final class RunProgressPrinter implements AutoCloseable {
+
+    private final boolean isTerminal = Boolean.getBoolean("hearsay.terminal");
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final RunProgress progress = new RunProgress();
+    private final PrintWriter errors;
+    private volatile boolean hasPrinted;
+
+    RunProgressPrinter(PrintWriter errors) {
+        this.errors = errors;
+        long seconds = isTerminal ? 2 : 60;
+        var _ = timer.scheduleWithFixedDelay(this::print, seconds, seconds, TimeUnit.SECONDS);
+    }
+
+    RunProgress progress() {
+        return progress;
+    }
+
+    private void print() {
+        hasPrinted = true;
+        if (isTerminal) TerminalWriter.clearLine(errors);
+        errors.print(progress.describe() + (isTerminal ? "" : "\n"));
+        errors.flush();
+    }
+
+    @Override
+    public void close() {
+        timer.close();
+        if (isTerminal && hasPrinted) TerminalWriter.clearLine(errors);
+        errors.flush();
+    }
+}

@@ -1,0 +1,35 @@
+package hearsay.simulations.simulator.output.report;
+
+import hearsay.simulations.simulator.answer.Answer;
+import hearsay.simulations.simulator.experiment.branch.Branch;
+import hearsay.simulations.faults.text.Durations;
+import java.util.List;
+
+/// Formats the two runs of a branch side by side.
+public final class BranchFormatter {
+
+    private BranchFormatter() {}
+
+    /// Returns the answer of the changed run, and how the original one differs.
+    public static AnswerText of(Branch branch, List<String> faults, boolean showAll) {
+        String at = Durations.formatExactSeconds(branch.at());
+        Answer original = Answer.of(branch.original());
+        List<String> comparison =
+                List.of(
+                        "Original run, without %s at %s:"
+                                .formatted(String.join(" and ", faults), at),
+                        (showAll
+                                        ? String.join("\n", original.sentences())
+                                        : original.headline().text())
+                                .indent(2));
+        var text =
+                new AnswerText(
+                        Answer.of(branch.changed()).withAdvice(comparison, List.of()), showAll);
+        if (showAll)
+            text.table(
+                    RunMetricTable.compare(
+                            "original", branch.original(), "what if", branch.changed(), showAll));
+        return text.footer(
+                "Both runs are identical until %s: hash %s".formatted(at, branch.hashBeforeText()));
+    }
+}

@@ -1,0 +1,41 @@
+package hearsay.simulations.simulator.output.report;
+
+import hearsay.simulations.simulator.judge.history.Request;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
+import hearsay.simulations.simulator.judge.shard.ServiceHistory;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// Writes the requests of a run, from which its client metrics can be recounted.
+final class RequestsCsv {
+
+    static final String FILE = "requests.csv";
+
+    private RequestsCsv() {}
+
+    static void write(ServiceHistory service, ScenarioClock clock, Path directory)
+            throws IOException {
+        try (Writer out = Files.newBufferedWriter(directory.resolve(FILE))) {
+            out.append("client,key,kind,count,due,sent,end,deadline,error,fate\n");
+            for (Request request : service.requests())
+                out.append(format(request, clock)).append('\n');
+        }
+    }
+
+    private static String format(Request request, ScenarioClock clock) {
+        return String.join(
+                ",",
+                Integer.toString(request.operation().client()),
+                request.operation().key(),
+                request.writes() ? "write" : "read",
+                Long.toString(request.count()),
+                Long.toString(clock.nanos(request.dueNanos())),
+                request.wasSent() ? Long.toString(clock.nanos(request.sentNanos())) : "",
+                request.wasSent() ? Long.toString(clock.nanos(request.endNanos())) : "",
+                Long.toString(clock.nanos(request.deadlineNanos())),
+                request.error(),
+                request.succeeded() ? "succeeded" : "failed");
+    }
+}

@@ -1,3 +1,0 @@
-/// The steps of a scenario: what must happen next, and what must not.
-@org.jspecify.annotations.NullMarked
-package hearsay.simulations.step;

@@ -1,3 +1,0 @@
-/// Loads the user's classes for the simulator.
-@org.jspecify.annotations.NullMarked
-package hearsay.simulations.usercode;

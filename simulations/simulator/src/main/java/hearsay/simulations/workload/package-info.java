@@ -1,3 +1,0 @@
-/// Client workloads for a simulated world, and the recording of their operations.
-@org.jspecify.annotations.NullMarked
-package hearsay.simulations.workload;

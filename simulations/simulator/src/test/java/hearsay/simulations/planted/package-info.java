@@ -1,4 +1,0 @@
-/// Bugs planted in the protocol, each with a scenario that exposes it, to prove that the invariants
-/// detect them.
-@org.jspecify.annotations.NullMarked
-package hearsay.simulations.planted;
