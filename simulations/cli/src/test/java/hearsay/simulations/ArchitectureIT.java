@@ -1,10 +1,10 @@
 package hearsay.simulations;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.util.stream.Collectors.flatMapping;
@@ -22,26 +22,26 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import hearsay.client.connection.NettyLoop;
 import hearsay.node.fault.ClientFaults;
 import hearsay.node.host.HostedPrimary;
-import hearsay.simulations.simulator.answer.StateText;
-import hearsay.simulations.simulator.judge.metric.Metric;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.simulator.judge.history.RequestFailure;
-import hearsay.simulations.observer.eventlog.EventLog;
-import hearsay.simulations.observer.eventlog.EventLogEntry;
-import hearsay.simulations.testkit.group.Backend;
-import hearsay.simulations.testkit.group.Group;
-import hearsay.simulations.testkit.hosting.NodeGroup;
-import hearsay.simulations.simulator.judge.limit.Bound;
-import hearsay.simulations.simulator.judge.limit.Judgement;
-import hearsay.simulations.launcher.process.Signal;
 import hearsay.simulations.faults.testbed.Machines;
 import hearsay.simulations.faults.testbed.Network;
 import hearsay.simulations.faults.testbed.Processes;
 import hearsay.simulations.faults.testbed.ScenarioTestbed;
 import hearsay.simulations.faults.testbed.Testbed;
+import hearsay.simulations.launcher.process.Signal;
+import hearsay.simulations.observer.eventlog.EventLog;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.timeline.State;
+import hearsay.simulations.simulator.answer.StateText;
+import hearsay.simulations.simulator.judge.history.RequestFailure;
+import hearsay.simulations.simulator.judge.limit.Bound;
+import hearsay.simulations.simulator.judge.limit.Judgement;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.metric.Reading;
 import hearsay.simulations.simulator.world.Host;
+import hearsay.simulations.testkit.group.Backend;
+import hearsay.simulations.testkit.group.Group;
+import hearsay.simulations.testkit.hosting.NodeGroup;
 import hearsay.tiers.ComputeOnly;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -175,21 +175,45 @@ class ArchitectureIT {
     }
 
     @Test
-void stages_of_a_run_use_only_earlier_stages() {
-List<String> stages = Stream.of("world", "judge", "load", "run", "answer", "experiment", "output", "command").map(stage -> "hearsay.simulations.simulator." + stage + "..").toList();
-for (int i = 0; i < stages.size() - 1; i++)
-noClasses().that().resideInAPackage(stages.get(i)).should().dependOnClassesThat()
-.resideInAnyPackage(stages.subList(i + 1, stages.size()).toArray(String[]::new)).check(PRODUCTION_CLASSES);
-}
+    void stages_of_a_run_use_only_earlier_stages() {
+        List<String> stages =
+                Stream.of(
+                                "world",
+                                "judge",
+                                "load",
+                                "run",
+                                "answer",
+                                "experiment",
+                                "output",
+                                "command")
+                        .map(stage -> "hearsay.simulations.simulator." + stage + "..")
+                        .toList();
+        for (int i = 0; i < stages.size() - 1; i++)
+            noClasses()
+                    .that()
+                    .resideInAPackage(stages.get(i))
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(stages.subList(i + 1, stages.size()).toArray(String[]::new))
+                    .check(PRODUCTION_CLASSES);
+    }
 
-/// The other packages have classes that the manual or claim files name.
-@Test
-void package_names_its_module() {
-for (String module : MODULES.subList(MODULES.indexOf("faults"), MODULES.indexOf("cli")))
-classes().that(isPartOf(module)).should().resideInAnyPackage("hearsay.simulations." + module + "..", "hearsay.simulations.(junit|reply|syntax|campaign)", "hearsay.simulations.claim.work").check(PRODUCTION_CLASSES);
-}
+    /// The other packages have classes that the manual or claim files name.
+    @Test
+    void package_names_its_module() {
+        for (String module : MODULES.subList(MODULES.indexOf("faults"), MODULES.indexOf("cli")))
+            classes()
+                    .that(isPartOf(module))
+                    .should()
+                    .resideInAnyPackage(
+                            "hearsay.simulations." + module + "..",
+                            "hearsay.simulations.(junit|reply|syntax|campaign)",
+                            "hearsay.simulations.claim.work")
+                    .check(PRODUCTION_CLASSES);
+    }
 
-@Test void nothing_in_a_release_depends_on_dev() {
+    @Test
+    void nothing_in_a_release_depends_on_dev() {
         noClasses()
                 .that(isPartOf("dev").negate())
                 .should()
@@ -212,7 +236,9 @@ classes().that(isPartOf(module)).should().resideInAnyPackage("hearsay.simulation
                 .and(
                         DescribedPredicate.not(
                                 assignableTo(Testbed.class)
-                                        .or(assignableTo("hearsay.simulations.testkit.group.Backend"))
+                                        .or(
+                                                assignableTo(
+                                                        "hearsay.simulations.testkit.group.Backend"))
                                         .or(assignableTo(Processes.class))
                                         .or(assignableTo(Network.class))))
                 .should()
@@ -594,7 +620,8 @@ classes().that(isPartOf(module)).should().resideInAnyPackage("hearsay.simulation
                 .that()
                 .resideInAnyPackage(
                         "hearsay.simulations.simulator.answer..",
-                        "hearsay.simulations.simulator.judge.metric..", "hearsay.simulations.simulator.judge.measure..",
+                        "hearsay.simulations.simulator.judge.metric..",
+                        "hearsay.simulations.simulator.judge.measure..",
                         "hearsay.simulations.simulator.judge.shard..",
                         "hearsay.simulations.simulator.judge.recovery..",
                         "hearsay.simulations.simulator.judge.limit..",
@@ -629,8 +656,7 @@ classes().that(isPartOf(module)).should().resideInAnyPackage("hearsay.simulation
     void no_metric_reads_the_message_of_a_failed_request() {
         noClasses()
                 .that()
-                .resideInAnyPackage(
-                        "..simulator.judge..", "..simulator.answer")
+                .resideInAnyPackage("..simulator.judge..", "..simulator.answer")
                 .should()
                 .callMethod(RequestFailure.class, "message")
                 .check(PRODUCTION_CLASSES);

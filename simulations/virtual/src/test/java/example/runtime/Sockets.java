@@ -2,8 +2,8 @@ package example.runtime;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import hearsay.simulations.virtual.jvm.Sandbox;
 import hearsay.simulations.simulator.world.network.NetworkRoute;
+import hearsay.simulations.virtual.jvm.Sandbox;
 import io.lettuce.core.RedisClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;

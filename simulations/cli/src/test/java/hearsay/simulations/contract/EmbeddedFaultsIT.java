@@ -1,11 +1,11 @@
 package hearsay.simulations.contract;
 
-import hearsay.simulations.testkit.embedded.EmbeddedHosting;
-import hearsay.simulations.testkit.group.Group;
-import hearsay.simulations.testkit.group.Groups;
 import hearsay.simulations.helpers.contract.ContractCluster;
 import hearsay.simulations.helpers.contract.FaultContract;
 import hearsay.simulations.helpers.contract.LiveCluster;
+import hearsay.simulations.testkit.embedded.EmbeddedHosting;
+import hearsay.simulations.testkit.group.Group;
+import hearsay.simulations.testkit.group.Groups;
 import hearsay.simulations.testkit.hosting.Hosting;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,12 +1,12 @@
 package hearsay.simulations.contract;
 
-import hearsay.simulations.testkit.group.Group;
-import hearsay.simulations.testkit.group.Groups;
 import hearsay.simulations.helpers.contract.ContractCluster;
 import hearsay.simulations.helpers.contract.FaultContract;
 import hearsay.simulations.helpers.contract.LiveCluster;
-import hearsay.simulations.testkit.hosting.Hosting;
 import hearsay.simulations.serve.real.RealHosting;
+import hearsay.simulations.testkit.group.Group;
+import hearsay.simulations.testkit.group.Groups;
+import hearsay.simulations.testkit.hosting.Hosting;
 import hearsay.tiers.ExternalTools;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,9 +1,9 @@
 package hearsay.simulations.contract;
 
-import hearsay.simulations.simulator.world.binary.ServerProgram;
-import hearsay.simulations.simulator.run.syntax.RealServers;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.command.sim.ServerOption;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.RealServers;
+import hearsay.simulations.simulator.world.binary.ServerProgram;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import java.util.List;

@@ -2,16 +2,16 @@ package hearsay.simulations.contract;
 
 import hearsay.node.link.Links;
 import hearsay.simulations.faults.fault.Fault;
+import hearsay.simulations.faults.syntax.FaultRequest;
 import hearsay.simulations.helpers.contract.ContractCluster;
 import hearsay.simulations.helpers.contract.FaultContract;
 import hearsay.simulations.helpers.contract.SimulatedWire;
 import hearsay.simulations.helpers.contract.Wire;
 import hearsay.simulations.simulator.run.RunPlan;
+import hearsay.simulations.simulator.run.ScenarioRun;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.run.syntax.ScenarioFile;
-import hearsay.simulations.simulator.run.ScenarioRun;
 import hearsay.simulations.simulator.run.testbed.SimulatedTestbed;
-import hearsay.simulations.faults.syntax.FaultRequest;
 import hearsay.simulations.simulator.world.World;
 import java.time.Duration;
 import java.util.List;

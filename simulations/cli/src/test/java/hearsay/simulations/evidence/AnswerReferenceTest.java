@@ -3,8 +3,8 @@ package hearsay.simulations.evidence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.Launcher;
-import hearsay.simulations.simulator.answer.Outcome;
 import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.simulator.answer.Outcome;
 import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
 import hearsay.simulations.simulator.world.doubt.Doubt.Level;
 import java.io.IOException;

@@ -2,10 +2,10 @@ package hearsay.simulations.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.simulator.judge.invariant.StandardMetrics;
 import hearsay.simulations.faults.fault.Topology;
 import hearsay.simulations.observer.protocol.ProtocolEvents;
 import hearsay.simulations.observer.status.Observer;
+import hearsay.simulations.simulator.judge.invariant.StandardMetrics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;

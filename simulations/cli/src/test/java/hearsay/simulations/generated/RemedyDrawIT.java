@@ -3,11 +3,11 @@ package hearsay.simulations.generated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.simulator.answer.Harm;
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.experiment.runner.Experiment;
 import hearsay.simulations.simulator.experiment.runner.SeedRange;
 import hearsay.simulations.simulator.experiment.runner.SeedResult;
 import hearsay.simulations.simulator.experiment.runner.Variant;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Randomized;

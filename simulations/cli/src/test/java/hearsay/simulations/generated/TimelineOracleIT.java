@@ -2,13 +2,13 @@ package hearsay.simulations.generated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.observer.timeline.Span;
 import hearsay.simulations.simulator.answer.Line;
 import hearsay.simulations.simulator.answer.TimelineText;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import hearsay.simulations.syntax.InvalidScenarioException;
-import hearsay.simulations.observer.timeline.Span;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Randomized;

@@ -2,13 +2,13 @@ package hearsay.simulations.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.simulator.world.binary.ServerProgram;
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.explain.cause.Example;
 import hearsay.simulations.helpers.Browser;
-import hearsay.simulations.simulator.world.preload.PreloadedProgram;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
+import hearsay.simulations.simulator.world.binary.ServerProgram;
+import hearsay.simulations.simulator.world.preload.PreloadedProgram;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Soak;

@@ -2,11 +2,11 @@ package hearsay.simulations.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.simulator.world.binary.ServerException;
-import hearsay.simulations.simulator.world.preload.PreloadedProgram;
+import hearsay.simulations.search.DrawnScenarios;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
-import hearsay.simulations.search.DrawnScenarios;
+import hearsay.simulations.simulator.world.binary.ServerException;
+import hearsay.simulations.simulator.world.preload.PreloadedProgram;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;

@@ -1,18 +1,18 @@
 package hearsay.simulations.explain;
 
 import hearsay.node.port.Log;
-import hearsay.simulations.simulator.judge.belief.ProcessCondition;
-import hearsay.simulations.simulator.world.binary.ServerProgram;
-import hearsay.simulations.simulator.judge.history.LostWrites;
+import hearsay.simulations.faults.syntax.FaultFormatter;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.LogLine;
 import hearsay.simulations.observer.eventlog.WorldEvent;
+import hearsay.simulations.observer.serverlog.LoggedLine;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
-import hearsay.simulations.simulator.run.syntax.RealServers;
+import hearsay.simulations.simulator.judge.belief.ProcessCondition;
+import hearsay.simulations.simulator.judge.history.LostWrites;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.observer.serverlog.LoggedLine;
-import hearsay.simulations.faults.syntax.FaultFormatter;
+import hearsay.simulations.simulator.run.syntax.RealServers;
+import hearsay.simulations.simulator.world.binary.ServerProgram;
 import java.io.Serializable;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

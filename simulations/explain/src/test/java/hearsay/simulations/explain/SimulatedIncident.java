@@ -1,15 +1,15 @@
 package hearsay.simulations.explain;
 
-import hearsay.simulations.simulator.world.binary.ServerProgram;
-import hearsay.simulations.simulator.judge.history.LostWrites;
+import hearsay.simulations.explain.cause.Cause;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.EventNames;
 import hearsay.simulations.observer.eventlog.WorldEvent;
-import hearsay.simulations.explain.cause.Cause;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
-import hearsay.simulations.simulator.run.syntax.RealServers;
+import hearsay.simulations.simulator.judge.history.LostWrites;
 import hearsay.simulations.simulator.run.RunResult;
+import hearsay.simulations.simulator.run.syntax.RealServers;
 import hearsay.simulations.simulator.run.syntax.ScenarioFile;
+import hearsay.simulations.simulator.world.binary.ServerProgram;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;

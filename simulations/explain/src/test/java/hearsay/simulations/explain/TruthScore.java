@@ -1,7 +1,5 @@
 package hearsay.simulations.explain;
 
-import hearsay.simulations.simulator.judge.belief.ProcessCondition;
-import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.explain.align.Node;
 import hearsay.simulations.explain.cause.Cause;
 import hearsay.simulations.explain.cause.Certainty;
@@ -12,6 +10,8 @@ import hearsay.simulations.explain.cause.Statement;
 import hearsay.simulations.explain.read.Event;
 import hearsay.simulations.explain.read.Timeouts;
 import hearsay.simulations.explain.report.Explanation;
+import hearsay.simulations.observer.eventlog.WorldEvent;
+import hearsay.simulations.simulator.judge.belief.ProcessCondition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;

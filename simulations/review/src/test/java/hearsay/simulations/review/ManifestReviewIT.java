@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.console.IndentedJson;
+import hearsay.simulations.launcher.command.CommandLines;
 import hearsay.simulations.launcher.deployment.Deployment;
 import hearsay.simulations.launcher.deployment.Notice;
 import hearsay.simulations.launcher.deployment.input.InventoryReader;
 import hearsay.simulations.launcher.deployment.places.PlacesFile;
-import hearsay.simulations.launcher.command.CommandLines;
 import hearsay.simulations.review.kubernetes.DataProfile;
 import hearsay.simulations.review.kubernetes.KubernetesAnswer;
 import hearsay.simulations.review.kubernetes.KubernetesReviewer;

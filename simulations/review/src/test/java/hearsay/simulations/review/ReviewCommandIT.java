@@ -3,8 +3,8 @@ package hearsay.simulations.review;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.simulator.answer.OutcomeReport;
 import hearsay.simulations.launcher.command.CommandLines;
+import hearsay.simulations.simulator.answer.OutcomeReport;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;

@@ -1,19 +1,19 @@
 package hearsay.simulations.run;
 
-import hearsay.simulations.simulator.answer.ReferenceValue;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;
+import hearsay.simulations.run.realtime.WorldKind;
+import hearsay.simulations.simulator.answer.ReferenceValue;
+import hearsay.simulations.simulator.experiment.runner.Results;
+import hearsay.simulations.simulator.experiment.runner.VariantResults;
 import hearsay.simulations.simulator.output.page.ManyRunsData;
 import hearsay.simulations.simulator.output.page.ManyRunsData.Run;
 import hearsay.simulations.simulator.output.page.ManyRunsData.World;
 import hearsay.simulations.simulator.output.page.Question;
 import hearsay.simulations.simulator.output.page.ReportOption;
 import hearsay.simulations.simulator.output.page.RunData;
-import hearsay.simulations.run.realtime.WorldKind;
 import hearsay.simulations.simulator.output.report.CommandLineBuilder;
 import hearsay.simulations.simulator.output.report.SeedsPage;
-import hearsay.simulations.simulator.experiment.runner.Results;
-import hearsay.simulations.simulator.experiment.runner.VariantResults;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import java.io.IOException;

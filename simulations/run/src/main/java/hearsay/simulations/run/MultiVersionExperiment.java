@@ -1,17 +1,17 @@
 package hearsay.simulations.run;
 
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.simulator.answer.Verdict;
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.console.JsonReport;
+import hearsay.simulations.console.statistics.Sample;
 import hearsay.simulations.faults.fault.Quantities;
-import hearsay.simulations.simulator.output.report.ResultJson;
+import hearsay.simulations.simulator.answer.Verdict;
+import hearsay.simulations.simulator.command.sim.CampaignRun;
 import hearsay.simulations.simulator.experiment.runner.Results;
 import hearsay.simulations.simulator.experiment.runner.SeedRange;
 import hearsay.simulations.simulator.experiment.runner.VariantResults;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.output.report.ResultJson;
 import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.simulator.command.sim.CampaignRun;
-import hearsay.simulations.console.statistics.Sample;
 import hearsay.simulations.simulator.world.WorldPlan;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package hearsay.simulations.run;
 
-import hearsay.simulations.simulator.output.report.AnswerText;
 import hearsay.simulations.simulator.experiment.runner.VariantResults;
+import hearsay.simulations.simulator.output.report.AnswerText;
 import java.io.PrintWriter;
 
 /// The text about the runs of a scenario on real processes.

@@ -1,17 +1,17 @@
 package hearsay.simulations.run;
 
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.simulator.output.report.OutputDirectory;
-import hearsay.simulations.simulator.output.report.ResultJson;
+import hearsay.simulations.simulator.command.sim.TerminalRunner;
 import hearsay.simulations.simulator.experiment.runner.RunJournal;
 import hearsay.simulations.simulator.experiment.runner.SeedRange;
 import hearsay.simulations.simulator.experiment.runner.SeedResult;
 import hearsay.simulations.simulator.experiment.runner.SeedRunner;
 import hearsay.simulations.simulator.experiment.runner.Variant;
 import hearsay.simulations.simulator.experiment.runner.VariantResults;
+import hearsay.simulations.simulator.output.report.OutputDirectory;
+import hearsay.simulations.simulator.output.report.ResultJson;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.simulator.command.sim.TerminalRunner;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package hearsay.simulations.run;
 
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.console.Table;
+import hearsay.simulations.console.statistics.MedianConfidenceInterval;
+import hearsay.simulations.console.statistics.Sample;
 import hearsay.simulations.run.realtime.Recovery;
 import hearsay.simulations.run.realtime.WorldKind;
 import hearsay.simulations.run.sample.KolmogorovSmirnov;
-import hearsay.simulations.console.statistics.MedianConfidenceInterval;
-import hearsay.simulations.console.statistics.Sample;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

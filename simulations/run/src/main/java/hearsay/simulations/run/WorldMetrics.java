@@ -1,8 +1,8 @@
 package hearsay.simulations.run;
 
+import hearsay.simulations.run.realtime.WorldKind;
 import hearsay.simulations.simulator.judge.metric.Metric;
 import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.run.realtime.WorldKind;
 import hearsay.simulations.simulator.run.RunResult;
 import java.util.List;
 

@@ -3,12 +3,12 @@ package hearsay.simulations.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.helpers.Browser;
-import hearsay.simulations.simulator.output.page.ReportOption;
 import hearsay.simulations.run.realtime.WorldKind;
 import hearsay.simulations.simulator.experiment.runner.Experiment;
 import hearsay.simulations.simulator.experiment.runner.SeedRange;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.experiment.runner.Variant;
+import hearsay.simulations.simulator.output.page.ReportOption;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;

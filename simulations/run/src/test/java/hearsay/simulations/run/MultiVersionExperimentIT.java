@@ -2,8 +2,8 @@ package hearsay.simulations.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.launcher.command.CommandLines;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.world.WorldPlan;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -2,10 +2,10 @@ package hearsay.simulations.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.simulator.judge.metric.Metric;
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.console.IndentedJson;
 import hearsay.simulations.console.statistics.MedianConfidenceInterval;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

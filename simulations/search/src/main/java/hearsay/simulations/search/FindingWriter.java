@@ -1,20 +1,20 @@
 package hearsay.simulations.search;
 
-import hearsay.simulations.simulator.judge.invariant.Invariant;
-import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;
+import hearsay.simulations.simulator.experiment.runner.Shrinker;
+import hearsay.simulations.simulator.judge.invariant.Invariant;
+import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.output.page.RunData;
 import hearsay.simulations.simulator.output.page.SavedPage;
 import hearsay.simulations.simulator.output.report.OutputDirectory;
 import hearsay.simulations.simulator.output.report.ViolationFormatter;
-import hearsay.simulations.simulator.experiment.runner.Shrinker;
 import hearsay.simulations.simulator.run.RunPlan;
 import hearsay.simulations.simulator.run.RunProgress;
 import hearsay.simulations.simulator.run.RunResult;
+import hearsay.simulations.simulator.run.ScenarioRun;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.run.syntax.ScenarioFormatter;
-import hearsay.simulations.simulator.run.ScenarioRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

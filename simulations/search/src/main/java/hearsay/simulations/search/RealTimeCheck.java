@@ -1,16 +1,16 @@
 package hearsay.simulations.search;
 
-import hearsay.simulations.simulator.world.binary.ServerPlan;
-import hearsay.simulations.simulator.judge.invariant.Invariants;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.run.realtime.PortRangeAllocator;
 import hearsay.simulations.run.realtime.ProcessGroup;
 import hearsay.simulations.run.realtime.RealScenarioRun;
 import hearsay.simulations.run.realtime.ScenarioLauncher;
 import hearsay.simulations.run.realtime.WorldKind;
+import hearsay.simulations.simulator.judge.invariant.Invariants;
 import hearsay.simulations.simulator.output.report.OutputDirectory;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.world.binary.ServerPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

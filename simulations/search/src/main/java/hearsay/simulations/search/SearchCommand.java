@@ -1,6 +1,5 @@
 package hearsay.simulations.search;
 
-import hearsay.simulations.simulator.world.binary.ServerPlan;
 import hearsay.simulations.console.Fingerprint;
 import hearsay.simulations.console.InterruptHook;
 import hearsay.simulations.console.JsonOption;
@@ -8,14 +7,15 @@ import hearsay.simulations.console.OutputPath;
 import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.launcher.hosts.HostExplorer;
+import hearsay.simulations.simulator.command.sim.ClassPathOption;
+import hearsay.simulations.simulator.command.sim.ServerOption;
 import hearsay.simulations.simulator.experiment.runner.Explorer;
 import hearsay.simulations.simulator.experiment.runner.LocalExplorer;
 import hearsay.simulations.simulator.experiment.runner.WorldPool;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
-import hearsay.simulations.simulator.command.sim.ClassPathOption;
-import hearsay.simulations.simulator.command.sim.ServerOption;
 import hearsay.simulations.simulator.world.RulesPlan;
+import hearsay.simulations.simulator.world.binary.ServerPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

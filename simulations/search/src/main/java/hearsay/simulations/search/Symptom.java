@@ -1,8 +1,8 @@
 package hearsay.simulations.search;
 
-import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.experiment.runner.LocalSeedRunner;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import java.util.List;
 import java.util.Optional;

@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import hearsay.client.connection.Reply;
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.console.web.EventStream;
+import hearsay.simulations.console.web.HttpResponse;
 import hearsay.simulations.serve.http.ApiException;
 import hearsay.simulations.serve.http.Endpoint;
 import hearsay.simulations.serve.http.Fields;
 import hearsay.simulations.serve.http.Request;
 import hearsay.simulations.serve.real.RealHosting;
-import hearsay.simulations.console.web.EventStream;
-import hearsay.simulations.console.web.HttpResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;

@@ -2,10 +2,10 @@ package hearsay.simulations.serve;
 
 import hearsay.gossip.model.Slot;
 import hearsay.gossip.routing.HashSlot;
-import hearsay.simulations.testkit.hosting.ClusterGroup;
-import hearsay.simulations.testkit.hosting.NodeGroup;
 import hearsay.simulations.serve.http.ApiException;
 import hearsay.simulations.serve.http.Fields;
+import hearsay.simulations.testkit.hosting.ClusterGroup;
+import hearsay.simulations.testkit.hosting.NodeGroup;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package hearsay.simulations.serve;
 
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.serve.http.ApiException;
+import hearsay.simulations.serve.http.Fields;
 import hearsay.simulations.testkit.hosting.FaultWatch;
 import hearsay.simulations.testkit.hosting.TestDoubt;
 import hearsay.simulations.testkit.hosting.TestDoubt.Kind;
-import hearsay.simulations.serve.http.ApiException;
-import hearsay.simulations.serve.http.Fields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package hearsay.simulations.serve;
 
-import hearsay.simulations.testkit.embedded.GroupControl;
 import hearsay.simulations.console.web.EventStream;
+import hearsay.simulations.testkit.embedded.GroupControl;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

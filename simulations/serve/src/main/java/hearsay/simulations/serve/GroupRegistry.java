@@ -1,8 +1,8 @@
 package hearsay.simulations.serve;
 
+import hearsay.simulations.serve.http.ApiException;
 import hearsay.simulations.testkit.embedded.EmbeddedHosting;
 import hearsay.simulations.testkit.hosting.Hosting;
-import hearsay.simulations.serve.http.ApiException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package hearsay.simulations.serve;
 
 import hearsay.client.connection.Reply;
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.testkit.embedded.GroupControl;
 import hearsay.simulations.faults.fault.LiveTargetResolver;
 import hearsay.simulations.faults.fault.TargetSelector;
+import hearsay.simulations.testkit.embedded.GroupControl;
 import hearsay.simulations.testkit.hosting.ClientKeys;
 import hearsay.simulations.testkit.hosting.CommandRecord;
 import hearsay.simulations.testkit.hosting.ManagedGroup;

@@ -1,10 +1,10 @@
 package hearsay.simulations.serve;
 
-import hearsay.simulations.testkit.embedded.GroupControl;
 import hearsay.simulations.faults.fault.Quantities;
+import hearsay.simulations.serve.http.ApiException;
+import hearsay.simulations.testkit.embedded.GroupControl;
 import hearsay.simulations.testkit.hosting.NodeGroup;
 import hearsay.simulations.testkit.hosting.TimedOut;
-import hearsay.simulations.serve.http.ApiException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package hearsay.simulations.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.console.web.FormData;
 import hearsay.simulations.serve.http.ApiServer;
 import hearsay.simulations.serve.http.Endpoint;
-import hearsay.simulations.console.web.FormData;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

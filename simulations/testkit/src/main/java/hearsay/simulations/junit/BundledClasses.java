@@ -95,10 +95,7 @@ final class BundledClasses {
     }
 
     private static @Nullable URL findInVirtualTime(String name) {
-        return name.startsWith("hearsay/simulations/virtual/")
-                        
-                ? LOADER.getResource(name)
-                : null;
+        return name.startsWith("hearsay/simulations/virtual/") ? LOADER.getResource(name) : null;
     }
 
     private static URL urlOf(ZipFile jar, String name) {

@@ -1,7 +1,7 @@
 package hearsay.simulations.junit;
 
-import hearsay.simulations.testkit.hosting.TestDoubt;
 import hearsay.simulations.junit.NodePool.Lease;
+import hearsay.simulations.testkit.hosting.TestDoubt;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;

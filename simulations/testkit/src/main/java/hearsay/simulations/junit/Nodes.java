@@ -1,13 +1,13 @@
 package hearsay.simulations.junit;
 
 import hearsay.client.connection.Reply;
+import hearsay.simulations.reply.ReplyTree;
 import hearsay.simulations.testkit.hosting.CountedFaults;
 import hearsay.simulations.testkit.hosting.FaultWatch;
 import hearsay.simulations.testkit.hosting.Launching;
 import hearsay.simulations.testkit.hosting.NodeGroup;
 import hearsay.simulations.testkit.hosting.TestDoubt;
 import hearsay.simulations.testkit.hosting.TimedOut;
-import hearsay.simulations.reply.ReplyTree;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

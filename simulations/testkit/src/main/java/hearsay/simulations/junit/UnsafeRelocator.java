@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 
-/// Makes a library's class refer to `hearsay.simulations.testkit.fields.Fields` wherever it refers to
-/// `sun.misc.Unsafe`, about which JDK 24 and later would warn in the user's tests.
+/// Makes a library's class refer to `hearsay.simulations.testkit.fields.Fields` wherever it refers
+/// to `sun.misc.Unsafe`, about which JDK 24 and later would warn in the user's tests.
 ///
 /// All names are in the constant pool (JVMS 4.4), to which the rest of a class file refers by
 /// index. So only the pool's strings change. The kit cannot use ASM here, because it adds no

@@ -1,14 +1,14 @@
 package hearsay.simulations.virtual;
 
-import hearsay.simulations.virtual.jvm.VirtualJvm;
-import hearsay.simulations.virtual.jvm.VirtualProcess;
-import hearsay.simulations.virtual.jvm.rewrite.ApplicationLoader;
-import hearsay.simulations.virtual.jvm.thread.SimulationEscapeException;
-import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.simulator.load.workload.Sandbox;
 import hearsay.simulations.simulator.world.LoopbackPlan;
 import hearsay.simulations.simulator.world.ManagedService;
 import hearsay.simulations.simulator.world.World;
+import hearsay.simulations.syntax.InvalidScenarioException;
+import hearsay.simulations.virtual.jvm.VirtualJvm;
+import hearsay.simulations.virtual.jvm.VirtualProcess;
+import hearsay.simulations.virtual.jvm.rewrite.ApplicationLoader;
+import hearsay.simulations.virtual.jvm.thread.SimulationEscapeException;
 import java.net.URLClassLoader;
 import java.util.List;
 import java.util.Map;

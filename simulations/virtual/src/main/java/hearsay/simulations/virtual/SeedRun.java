@@ -2,6 +2,8 @@ package hearsay.simulations.virtual;
 
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.WorldEvent;
+import hearsay.simulations.simulator.world.QueueOverflow;
+import hearsay.simulations.simulator.world.World;
 import hearsay.simulations.testkit.hosting.Simulator.Body;
 import hearsay.simulations.testkit.hosting.Simulator.Outcome;
 import hearsay.simulations.testkit.hosting.Simulator.Plan;
@@ -10,8 +12,6 @@ import hearsay.simulations.virtual.jvm.rewrite.ApplicationLoader;
 import hearsay.simulations.virtual.jvm.rewrite.StaticState;
 import hearsay.simulations.virtual.jvm.thread.CaughtAssertions;
 import hearsay.simulations.virtual.jvm.thread.SimulationEscapeException;
-import hearsay.simulations.simulator.world.QueueOverflow;
-import hearsay.simulations.simulator.world.World;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package hearsay.simulations.virtual;
 
 import hearsay.simulations.console.CommandFailedException;
-import hearsay.simulations.testkit.hosting.Experiments;
 import hearsay.simulations.simulator.command.specification.ProtocolTest;
 import hearsay.simulations.syntax.InvalidScenarioException;
+import hearsay.simulations.testkit.hosting.Experiments;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

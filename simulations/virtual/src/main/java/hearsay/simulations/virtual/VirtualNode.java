@@ -1,6 +1,7 @@
 package hearsay.simulations.virtual;
 
 import hearsay.gossip.model.NodeId;
+import hearsay.simulations.simulator.world.Host;
 import hearsay.simulations.simulator.world.binary.ReportedStatus;
 import hearsay.simulations.testkit.group.GroupNode;
 import hearsay.simulations.testkit.group.KitUser;
@@ -9,7 +10,6 @@ import hearsay.simulations.testkit.group.ProcessView;
 import hearsay.simulations.testkit.group.ReportedViews;
 import hearsay.simulations.testkit.group.SentinelView;
 import hearsay.simulations.testkit.group.ServerView;
-import hearsay.simulations.simulator.world.Host;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;

@@ -1,14 +1,14 @@
 package hearsay.simulations.virtual;
 
+import hearsay.simulations.simulator.run.syntax.CapacitySyntax;
+import hearsay.simulations.simulator.world.CapacityPlan;
 import hearsay.simulations.simulator.world.binary.ServerPlan;
 import hearsay.simulations.simulator.world.binary.ServerProgram;
+import hearsay.simulations.simulator.world.preload.PreloadedProgram;
 import hearsay.simulations.testkit.hosting.Hosting;
 import hearsay.simulations.testkit.hosting.Simulator;
 import hearsay.simulations.virtual.jvm.VirtualJvm;
 import hearsay.simulations.virtual.jvm.rewrite.ApplicationLoader;
-import hearsay.simulations.simulator.world.preload.PreloadedProgram;
-import hearsay.simulations.simulator.run.syntax.CapacitySyntax;
-import hearsay.simulations.simulator.world.CapacityPlan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

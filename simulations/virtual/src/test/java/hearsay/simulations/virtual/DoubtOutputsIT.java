@@ -3,14 +3,14 @@ package hearsay.simulations.virtual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import hearsay.simulations.simulator.world.doubt.Doubt;
-import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
-import hearsay.simulations.simulator.world.doubt.Doubt.Level;
 import hearsay.simulations.junit.Experiment;
 import hearsay.simulations.run.RunCommand;
 import hearsay.simulations.simulator.command.sim.ReplayCommand;
 import hearsay.simulations.simulator.command.sim.SimCommand;
 import hearsay.simulations.simulator.command.specification.ProtocolCommand;
+import hearsay.simulations.simulator.world.doubt.Doubt;
+import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
+import hearsay.simulations.simulator.world.doubt.Doubt.Level;
 import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import hearsay.simulations.simulator.answer.Outcome;
 import hearsay.simulations.campaign.VirtualTime;
 import hearsay.simulations.claims.claim.ClaimsCommand;
 import hearsay.simulations.junit.Experiment;
 import hearsay.simulations.junit.Metric;
 import hearsay.simulations.run.RunCommand;
+import hearsay.simulations.simulator.answer.Outcome;
 import hearsay.simulations.simulator.command.sim.ReplayCommand;
 import hearsay.simulations.simulator.command.sim.SimCommand;
 import hearsay.simulations.simulator.command.specification.ProtocolCommand;

@@ -4,15 +4,15 @@ import static hearsay.simulations.run.option.NumberOption.PORT;
 import static hearsay.simulations.run.option.NumberOption.RUNS;
 
 import com.sun.management.OperatingSystemMXBean;
+import hearsay.simulations.claims.plain.ServerProgram;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.SizeOption;
 import hearsay.simulations.console.Table;
-import hearsay.simulations.claims.plain.ServerProgram;
-import hearsay.simulations.run.option.ExperimentOptions;
 import hearsay.simulations.faults.text.ByteSizes;
 import hearsay.simulations.faults.text.Durations;
+import hearsay.simulations.run.option.ExperimentOptions;
 import hearsay.simulations.simulator.world.DataRates;
 import java.io.IOException;
 import java.io.PrintWriter;

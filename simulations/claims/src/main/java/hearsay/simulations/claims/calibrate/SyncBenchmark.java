@@ -1,7 +1,7 @@
 package hearsay.simulations.claims.calibrate;
 
-import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.claims.plain.ServerProcess;
+import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.launcher.program.LocalSystem;
 import java.io.IOException;
 import java.nio.file.Path;

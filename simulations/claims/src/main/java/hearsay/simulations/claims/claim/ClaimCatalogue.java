@@ -3,9 +3,9 @@ package hearsay.simulations.claims.claim;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import hearsay.simulations.console.CommandFailedException;
-import hearsay.simulations.simulator.run.syntax.ResourceDirectory;
 import hearsay.simulations.faults.text.InputException;
 import hearsay.simulations.faults.text.TextFileReader;
+import hearsay.simulations.simulator.run.syntax.ResourceDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,15 +1,15 @@
 package hearsay.simulations.claims.claim;
 
+import hearsay.simulations.claims.claim.metric.MetricQuery;
+import hearsay.simulations.claims.claim.metric.RunMetrics;
+import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.simulator.answer.LimitResult;
 import hearsay.simulations.simulator.answer.Outcome;
 import hearsay.simulations.simulator.answer.Verdict;
 import hearsay.simulations.simulator.judge.invariant.Invariants;
-import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.claims.claim.metric.MetricQuery;
-import hearsay.simulations.claims.claim.metric.RunMetrics;
-import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.simulator.judge.limit.Bound;
 import hearsay.simulations.simulator.judge.limit.Judgement;
+import hearsay.simulations.simulator.judge.metric.Reading;
 import hearsay.simulations.simulator.load.pattern.SessionLine;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,5 @@
 package hearsay.simulations.claims.claim;
 
-import hearsay.simulations.simulator.answer.Outcome;
-import hearsay.simulations.simulator.world.binary.ServerPlan;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonOption;
@@ -9,12 +7,14 @@ import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.Table;
 import hearsay.simulations.launcher.command.CommandLines;
-import hearsay.simulations.simulator.output.page.ReportOption;
-import hearsay.simulations.simulator.output.page.RunData;
-import hearsay.simulations.simulator.run.syntax.ScenarioFormatter;
+import hearsay.simulations.simulator.answer.Outcome;
 import hearsay.simulations.simulator.command.sim.SeedsOption;
 import hearsay.simulations.simulator.command.sim.ServerOption;
 import hearsay.simulations.simulator.command.sim.SimCommand;
+import hearsay.simulations.simulator.output.page.ReportOption;
+import hearsay.simulations.simulator.output.page.RunData;
+import hearsay.simulations.simulator.run.syntax.ScenarioFormatter;
+import hearsay.simulations.simulator.world.binary.ServerPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -2,13 +2,13 @@ package hearsay.simulations.claims.claim;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import hearsay.simulations.claims.claim.metric.MetricQuery;
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.judge.metric.Metric;
 import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.claims.claim.metric.MetricQuery;
+import hearsay.simulations.simulator.load.pattern.SessionLine;
 import hearsay.simulations.simulator.output.page.Page;
 import hearsay.simulations.simulator.output.page.RunData;
-import hearsay.simulations.simulator.load.pattern.SessionLine;
-import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,9 +1,9 @@
 package hearsay.simulations.claims.claim;
 
-import hearsay.simulations.simulator.answer.Outcome;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.console.Table;
+import hearsay.simulations.simulator.answer.Outcome;
 import hearsay.simulations.simulator.load.pattern.SessionLine;
 
 /// Formats the output of `hearsay check claim`: the claim, the result, and the command that

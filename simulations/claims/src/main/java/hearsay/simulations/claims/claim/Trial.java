@@ -29,6 +29,7 @@ record Trial(String name, Subject subject, Bound bound) {
 
     /// A measurement of real processes, both Hearsay and redis-server.
     ///
-    /// @param measurement the measurement's name; see [hearsay.simulations.claims.measure.Measurements]
+    /// @param measurement the measurement's name; see
+    ///   [hearsay.simulations.claims.measure.Measurements]
     record Measured(String measurement) implements Subject {}
 }

@@ -1,11 +1,11 @@
 package hearsay.simulations.claims.measure;
 
 import hearsay.node.host.HeapSize;
-import hearsay.simulations.simulator.judge.metric.Metric;
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.launcher.program.NodeKind;
 import hearsay.simulations.run.realtime.WorldKind;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

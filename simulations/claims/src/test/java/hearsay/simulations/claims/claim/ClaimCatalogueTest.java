@@ -3,12 +3,12 @@ package hearsay.simulations.claims.claim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.simulations.simulator.answer.Verdict;
-import hearsay.simulations.simulator.judge.metric.Metric;
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.claims.claim.metric.MetricCollector;
 import hearsay.simulations.claims.claim.metric.RunMetrics;
 import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.simulator.answer.Verdict;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.List;
 import java.util.Map;

@@ -3,10 +3,10 @@ package hearsay.simulations.claims.claim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.metric.Reading;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.simulator.judge.limit.Judgement;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.metric.Reading;
 import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Soak;
 import java.util.List;

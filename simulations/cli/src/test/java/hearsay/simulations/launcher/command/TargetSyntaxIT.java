@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.node.host.FreePorts;
 import hearsay.simulations.CliResult;
-import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.faults.fault.Topology;
 import hearsay.simulations.junit.Cluster;
 import hearsay.simulations.junit.ClusterOptions;
 import hearsay.simulations.launcher.live.LiveSite;
 import hearsay.simulations.launcher.process.LaunchedClusterView;
 import hearsay.simulations.launcher.process.StateFile;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import java.io.PrintWriter;

@@ -1,9 +1,9 @@
 package hearsay.simulations.run.realtime;
 
-import hearsay.simulations.observer.eventlog.EventLog;
 import hearsay.simulations.helpers.contract.ContractCluster;
 import hearsay.simulations.helpers.contract.SocketWire;
 import hearsay.simulations.helpers.contract.Wire;
+import hearsay.simulations.observer.eventlog.EventLog;
 import hearsay.simulations.simulator.world.WorldPlan;
 import java.time.Duration;
 import java.util.function.LongSupplier;

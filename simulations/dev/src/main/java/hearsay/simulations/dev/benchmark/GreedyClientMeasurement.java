@@ -1,8 +1,8 @@
 package hearsay.simulations.dev.benchmark;
 
-import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.claims.measure.MeasuredNode;
 import hearsay.simulations.claims.measure.PingLatencyProbe;
+import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.statistics.Sample;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,13 +1,13 @@
 package hearsay.simulations.dev.benchmark;
 
-import hearsay.simulations.simulator.world.binary.ServerProgram;
 import hearsay.simulations.console.Table;
-import hearsay.simulations.simulator.experiment.runner.SeedRuns;
-import hearsay.simulations.simulator.run.syntax.RealServers;
-import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import hearsay.simulations.console.statistics.Sample;
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.RealServers;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import hearsay.simulations.simulator.world.World;
+import hearsay.simulations.simulator.world.binary.ServerProgram;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package hearsay.simulations.dev.experiment;
 
 import hearsay.node.log.LibraryLog;
-import hearsay.simulations.dev.benchmark.MeasureCommand;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.dev.benchmark.MeasureCommand;
 import hearsay.simulations.dev.experiment.compare.CompareCommand;
 import hearsay.simulations.dev.experiment.histories.HistoriesCommand;
 import hearsay.simulations.dev.experiment.pods.KubernetesCommand;

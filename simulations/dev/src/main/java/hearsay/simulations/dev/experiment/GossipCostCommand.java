@@ -3,9 +3,9 @@ package hearsay.simulations.dev.experiment;
 import hearsay.gossip.bus.BusMessage;
 import hearsay.node.bus.WireSize;
 import hearsay.simulations.simulator.answer.ReferenceValue;
-import hearsay.simulations.simulator.world.network.Tap;
 import hearsay.simulations.simulator.world.World;
 import hearsay.simulations.simulator.world.WorldPlan;
+import hearsay.simulations.simulator.world.network.Tap;
 import java.util.List;
 import picocli.CommandLine.Command;
 

@@ -1,13 +1,13 @@
 package hearsay.simulations.dev.experiment;
 
 import hearsay.gossip.model.NodeId;
+import hearsay.simulations.console.statistics.Sample;
 import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.faults.fault.ScheduledFault;
 import hearsay.simulations.faults.fault.TargetSelector;
 import hearsay.simulations.faults.fault.When;
 import hearsay.simulations.faults.nemesis.FaultScheduler;
 import hearsay.simulations.simulator.run.testbed.SimulatedTestbed;
-import hearsay.simulations.console.statistics.Sample;
 import hearsay.simulations.simulator.world.Host;
 import hearsay.simulations.simulator.world.World;
 import hearsay.simulations.simulator.world.WorldPlan;

@@ -1,8 +1,8 @@
 package hearsay.simulations.explain.cause;
 
 import hearsay.simulations.explain.read.Event;
-import hearsay.simulations.observer.serverlog.LoggedLine;
 import hearsay.simulations.faults.text.Durations;
+import hearsay.simulations.observer.serverlog.LoggedLine;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

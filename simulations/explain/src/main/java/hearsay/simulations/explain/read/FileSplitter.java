@@ -1,8 +1,8 @@
 package hearsay.simulations.explain.read;
 
 import hearsay.node.port.Log;
-import hearsay.simulations.observer.serverlog.LoggedLine;
 import hearsay.simulations.faults.text.InputException;
+import hearsay.simulations.observer.serverlog.LoggedLine;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,5 +1,4 @@
 package hearsay.simulations.faults.syntax;
-import hearsay.simulations.syntax.InvalidScenarioException;
 
 import com.typesafe.config.ConfigException;
 import hearsay.node.proxy.OldConnections;
@@ -9,6 +8,7 @@ import hearsay.simulations.faults.fault.InvalidFaultException;
 import hearsay.simulations.faults.fault.LiveTargetResolver;
 import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.faults.fault.TargetSelector;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,4 @@
 package hearsay.simulations.faults.syntax;
-import hearsay.simulations.syntax.InvalidScenarioException;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
@@ -9,6 +8,7 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import hearsay.simulations.faults.text.TextFileReader;
 import hearsay.simulations.faults.text.Typography;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

@@ -1,5 +1,4 @@
 package hearsay.simulations.faults.syntax;
-import hearsay.simulations.syntax.InvalidScenarioException;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
@@ -14,6 +13,7 @@ import com.typesafe.config.ConfigOriginFactory;
 import com.typesafe.config.ConfigParseOptions;
 import hearsay.simulations.faults.text.InputException;
 import hearsay.simulations.faults.text.TextFileReader;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.File;
 import java.net.URI;
 import java.net.URL;

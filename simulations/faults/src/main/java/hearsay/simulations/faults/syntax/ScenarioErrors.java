@@ -1,7 +1,7 @@
 package hearsay.simulations.faults.syntax;
-import hearsay.simulations.syntax.InvalidScenarioException;
 
 import com.typesafe.config.ConfigOrigin;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,6 +1,5 @@
 package hearsay.simulations.launcher.command;
 
-import hearsay.simulations.simulator.world.binary.ServerException;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.CommandOptions;
 import hearsay.simulations.console.FileException;
@@ -12,11 +11,12 @@ import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.StandardOutput;
 import hearsay.simulations.console.TerminalWriter;
 import hearsay.simulations.console.ValueConverter;
-import hearsay.simulations.simulator.world.scheduler.SimulationBlockedException;
-import hearsay.simulations.simulator.run.HeapExhaustedError;
-import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.faults.text.ByteSizes;
 import hearsay.simulations.faults.text.InputException;
+import hearsay.simulations.simulator.run.HeapExhaustedError;
+import hearsay.simulations.simulator.world.binary.ServerException;
+import hearsay.simulations.simulator.world.scheduler.SimulationBlockedException;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,7 +1,7 @@
 package hearsay.simulations.launcher.command;
 
-import hearsay.simulations.simulator.judge.belief.ProcessCondition;
 import hearsay.simulations.faults.nemesis.NodeControl;
+import hearsay.simulations.simulator.judge.belief.ProcessCondition;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -1,14 +1,14 @@
 package hearsay.simulations.launcher.command;
 
-import hearsay.simulations.launcher.packets.DirectedLink;
-import hearsay.simulations.launcher.packets.PacketConditions;
-import hearsay.simulations.launcher.process.PrivateNetwork;
 import hearsay.simulations.faults.testbed.Cut;
 import hearsay.simulations.faults.testbed.Effect;
 import hearsay.simulations.faults.testbed.LinkCondition;
 import hearsay.simulations.faults.testbed.Network;
 import hearsay.simulations.faults.testbed.Route;
 import hearsay.simulations.faults.testbed.Target;
+import hearsay.simulations.launcher.packets.DirectedLink;
+import hearsay.simulations.launcher.packets.PacketConditions;
+import hearsay.simulations.launcher.process.PrivateNetwork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

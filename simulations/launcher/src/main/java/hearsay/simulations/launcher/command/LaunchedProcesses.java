@@ -1,9 +1,11 @@
 package hearsay.simulations.launcher.command;
 
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.simulator.judge.belief.ProcessCondition;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.faults.syntax.FileLine;
+import hearsay.simulations.faults.testbed.Effect;
+import hearsay.simulations.faults.testbed.Processes;
 import hearsay.simulations.launcher.process.DirectiveCheck;
 import hearsay.simulations.launcher.process.LaunchedMember;
 import hearsay.simulations.launcher.process.NodeShutdown;
@@ -13,9 +15,7 @@ import hearsay.simulations.launcher.process.ProcessDirectory;
 import hearsay.simulations.launcher.process.Signal;
 import hearsay.simulations.launcher.program.NodeKind;
 import hearsay.simulations.launcher.program.ProcessIdentity;
-import hearsay.simulations.faults.syntax.FileLine;
-import hearsay.simulations.faults.testbed.Effect;
-import hearsay.simulations.faults.testbed.Processes;
+import hearsay.simulations.simulator.judge.belief.ProcessCondition;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

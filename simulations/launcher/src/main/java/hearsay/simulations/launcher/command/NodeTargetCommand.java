@@ -1,6 +1,5 @@
 package hearsay.simulations.launcher.command;
 
-import hearsay.simulations.simulator.judge.belief.ProcessCondition;
 import hearsay.simulations.console.JsonOption;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.faults.fault.LiveTargetResolver;
@@ -9,6 +8,7 @@ import hearsay.simulations.launcher.process.ClusterOverview;
 import hearsay.simulations.launcher.process.ClusterOverview.Row;
 import hearsay.simulations.launcher.process.NodeSelector;
 import hearsay.simulations.launcher.process.NodeStatus.Condition;
+import hearsay.simulations.simulator.judge.belief.ProcessCondition;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package hearsay.simulations.launcher.command;
 
-import hearsay.simulations.simulator.judge.belief.ProcessCondition;
 import hearsay.simulations.faults.nemesis.NodeControl;
 import hearsay.simulations.launcher.process.NodeStatus.Condition;
+import hearsay.simulations.simulator.judge.belief.ProcessCondition;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -1,14 +1,14 @@
 package hearsay.simulations.launcher.hosts;
 
 import com.typesafe.config.Config;
-import hearsay.simulations.simulator.experiment.runner.SeedRange;
-import hearsay.simulations.simulator.experiment.runner.SeedResult;
-import hearsay.simulations.simulator.experiment.runner.SeedRunner;
-import hearsay.simulations.simulator.command.sim.SeedProgressBar;
 import hearsay.simulations.launcher.workers.CampaignJournal;
 import hearsay.simulations.launcher.workers.CampaignSpec;
 import hearsay.simulations.launcher.workers.Coordinator;
 import hearsay.simulations.launcher.workers.EarlierJournal;
+import hearsay.simulations.simulator.command.sim.SeedProgressBar;
+import hearsay.simulations.simulator.experiment.runner.SeedRange;
+import hearsay.simulations.simulator.experiment.runner.SeedResult;
+import hearsay.simulations.simulator.experiment.runner.SeedRunner;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;

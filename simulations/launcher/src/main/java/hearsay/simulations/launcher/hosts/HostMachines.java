@@ -2,11 +2,11 @@ package hearsay.simulations.launcher.hosts;
 
 import com.typesafe.config.ConfigFactory;
 import hearsay.simulations.console.StateDirectory;
-import hearsay.simulations.simulator.experiment.runner.SeedRunner;
-import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.launcher.workers.CampaignSpec;
 import hearsay.simulations.simulator.command.sim.Machines;
 import hearsay.simulations.simulator.command.sim.SeedProgressBar;
-import hearsay.simulations.launcher.workers.CampaignSpec;
+import hearsay.simulations.simulator.experiment.runner.SeedRunner;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import java.io.IOException;
 
 /// Provides the hosts for `hearsay sim --on hosts`.

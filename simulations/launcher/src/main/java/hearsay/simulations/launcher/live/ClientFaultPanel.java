@@ -2,6 +2,8 @@ package hearsay.simulations.launcher.live;
 
 import hearsay.node.fault.CommandFilter;
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.console.web.FormData;
+import hearsay.simulations.console.web.HttpResponse;
 import hearsay.simulations.faults.fault.ClientFaultSyntax;
 import hearsay.simulations.launcher.process.ArmedFaults;
 import hearsay.simulations.launcher.process.FaultEndpoint;
@@ -9,8 +11,6 @@ import hearsay.simulations.launcher.process.FaultLedger;
 import hearsay.simulations.launcher.process.LaunchedClusterView;
 import hearsay.simulations.launcher.process.LoggedCommands;
 import hearsay.simulations.launcher.process.StateFile;
-import hearsay.simulations.console.web.FormData;
-import hearsay.simulations.console.web.HttpResponse;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

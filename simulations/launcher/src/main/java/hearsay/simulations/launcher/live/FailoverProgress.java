@@ -1,11 +1,11 @@
 package hearsay.simulations.launcher.live;
 
-import hearsay.simulations.observer.eventlog.EventNames;
 import hearsay.simulations.launcher.process.ClusterOverview;
 import hearsay.simulations.launcher.process.ClusterOverview.Row;
 import hearsay.simulations.launcher.process.ProcessDirectory;
 import hearsay.simulations.launcher.process.SentinelStatus;
 import hearsay.simulations.launcher.reshard.ClusterNodesLine;
+import hearsay.simulations.observer.eventlog.EventNames;
 import hearsay.simulations.observer.serverlog.ClusterLogParser;
 import hearsay.simulations.observer.serverlog.LoggedLine;
 import hearsay.simulations.observer.serverlog.SentinelLine;

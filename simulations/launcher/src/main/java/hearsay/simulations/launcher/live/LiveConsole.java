@@ -1,8 +1,8 @@
 package hearsay.simulations.launcher.live;
 
+import hearsay.simulations.launcher.process.LaunchedMember;
 import hearsay.simulations.simulator.run.ask.CommandConsole;
 import hearsay.simulations.simulator.run.ask.CommandConsole.Step;
-import hearsay.simulations.launcher.process.LaunchedMember;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package hearsay.simulations.launcher.live;
 
 import hearsay.node.host.BusTap;
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.observer.eventlog.NodeNames;
 import hearsay.simulations.launcher.process.ClusterOverview;
 import hearsay.simulations.launcher.process.LaunchedMember;
 import hearsay.simulations.launcher.program.RespConnection;
+import hearsay.simulations.observer.eventlog.NodeNames;
 import hearsay.simulations.observer.traffic.BusReader;
 import hearsay.simulations.observer.traffic.MessageContent;
 import hearsay.simulations.observer.traffic.RecordedMessage;

@@ -1,9 +1,9 @@
 package hearsay.simulations.launcher.live;
 
-import hearsay.simulations.observer.eventlog.EventLog;
-import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.launcher.process.LaunchedMember;
 import hearsay.simulations.launcher.process.ProcessDirectory;
+import hearsay.simulations.observer.eventlog.EventLog;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package hearsay.simulations.launcher.live;
 
 import hearsay.gossip.model.Slot;
 import hearsay.gossip.routing.HashSlot;
+import hearsay.simulations.console.web.FormData;
 import hearsay.simulations.faults.fault.ClientFaultSyntax;
 import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.faults.fault.Fault.ManualFailover;
@@ -9,7 +10,6 @@ import hearsay.simulations.faults.fault.Fault.Partition;
 import hearsay.simulations.faults.fault.LiveTargetResolver;
 import hearsay.simulations.faults.fault.TargetSelector;
 import hearsay.simulations.faults.fault.TargetSelectorText;
-import hearsay.simulations.console.web.FormData;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,11 +2,11 @@ package hearsay.simulations.launcher.live;
 
 import hearsay.gossip.model.Slot;
 import hearsay.gossip.model.SlotSet;
+import hearsay.simulations.faults.text.SlotText;
 import hearsay.simulations.launcher.process.ClusterOverview;
 import hearsay.simulations.launcher.process.ClusterOverview.Row;
 import hearsay.simulations.launcher.process.LaunchedMember;
 import hearsay.simulations.launcher.reshard.HashSlotKeys;
-import hearsay.simulations.faults.text.SlotText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;

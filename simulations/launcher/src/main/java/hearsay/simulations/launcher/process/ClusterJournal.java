@@ -1,11 +1,11 @@
 package hearsay.simulations.launcher.process;
 
 import hearsay.gossip.model.SlotSet;
-import hearsay.simulations.simulator.judge.belief.ProcessCondition;
+import hearsay.simulations.faults.text.SlotText;
 import hearsay.simulations.launcher.packets.DirectedLink;
 import hearsay.simulations.launcher.process.ClusterOverview.Row;
 import hearsay.simulations.launcher.reshard.ClusterNodesLine;
-import hearsay.simulations.faults.text.SlotText;
+import hearsay.simulations.simulator.judge.belief.ProcessCondition;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

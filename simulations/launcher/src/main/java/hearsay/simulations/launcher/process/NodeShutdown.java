@@ -1,9 +1,9 @@
 package hearsay.simulations.launcher.process;
 
 import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.faults.text.ByteSizes;
 import hearsay.simulations.launcher.program.RespConnection;
 import hearsay.simulations.launcher.program.RespConnection.ErrorReplyException;
-import hearsay.simulations.faults.text.ByteSizes;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package hearsay.simulations.launcher.process;
 
-import hearsay.simulations.simulator.world.binary.BusProtection;
-import hearsay.simulations.simulator.world.binary.ServerException;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.FileException;
-import hearsay.simulations.simulator.world.preload.PreloadedProgram;
 import hearsay.simulations.launcher.program.NodeKind;
+import hearsay.simulations.simulator.world.binary.BusProtection;
+import hearsay.simulations.simulator.world.binary.ServerException;
+import hearsay.simulations.simulator.world.preload.PreloadedProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,14 +1,14 @@
 package hearsay.simulations.launcher.workers;
 
+import hearsay.simulations.console.ProgramVersion;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.RealServers;
+import hearsay.simulations.simulator.run.syntax.ScenarioFile;
+import hearsay.simulations.simulator.run.syntax.ScenarioFormatter;
 import hearsay.simulations.simulator.world.binary.ServerException;
 import hearsay.simulations.simulator.world.binary.ServerPlan;
 import hearsay.simulations.simulator.world.binary.ServerProgram;
-import hearsay.simulations.console.ProgramVersion;
 import hearsay.simulations.simulator.world.preload.PreloadedProgram;
-import hearsay.simulations.simulator.run.syntax.RealServers;
-import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.simulator.run.syntax.ScenarioFile;
-import hearsay.simulations.simulator.run.syntax.ScenarioFormatter;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.nio.file.Files;
 import java.nio.file.Path;

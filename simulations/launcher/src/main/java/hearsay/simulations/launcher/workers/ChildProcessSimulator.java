@@ -2,8 +2,8 @@ package hearsay.simulations.launcher.workers;
 
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.launcher.program.LocalSystem;
-import hearsay.simulations.simulator.experiment.runner.SeedResult;
 import hearsay.simulations.launcher.workers.SeedsCommand.Json;
+import hearsay.simulations.simulator.experiment.runner.SeedResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

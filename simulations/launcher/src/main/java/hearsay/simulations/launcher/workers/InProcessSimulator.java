@@ -1,6 +1,5 @@
 package hearsay.simulations.launcher.workers;
 
-import hearsay.simulations.simulator.world.binary.ServerPlan;
 import hearsay.simulations.simulator.experiment.runner.Exploration.Probe;
 import hearsay.simulations.simulator.experiment.runner.LocalExplorer;
 import hearsay.simulations.simulator.experiment.runner.LocalSeedRunner;
@@ -8,6 +7,7 @@ import hearsay.simulations.simulator.experiment.runner.SeedResult;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.experiment.runner.WorldPool;
 import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.world.binary.ServerPlan;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -7,8 +7,8 @@ import akka.actor.typed.SupervisorStrategy;
 import akka.actor.typed.delivery.ConsumerController;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import hearsay.simulations.simulator.experiment.runner.SeedResult;
 import hearsay.simulations.launcher.workers.Dispatcher.WorkItem;
+import hearsay.simulations.simulator.experiment.runner.SeedResult;
 import java.util.List;
 
 /// A consumer of a campaign's reliable delivery. It runs one work item at a time, and confirms it

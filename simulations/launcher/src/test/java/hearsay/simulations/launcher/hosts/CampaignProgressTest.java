@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.console.ProgramVersion;
-import hearsay.simulations.simulator.experiment.runner.SeedRange;
 import hearsay.simulations.simulator.command.sim.SeedProgressBar;
+import hearsay.simulations.simulator.experiment.runner.SeedRange;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;

@@ -3,13 +3,13 @@ package hearsay.simulations.launcher.hosts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.typesafe.config.ConfigFactory;
-import hearsay.simulations.simulator.experiment.runner.SeedRange;
-import hearsay.simulations.simulator.experiment.runner.SeedResult;
-import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
-import hearsay.simulations.simulator.command.sim.SeedProgressBar;
 import hearsay.simulations.launcher.workers.CampaignSpec;
 import hearsay.simulations.launcher.workers.InProcessSimulator;
 import hearsay.simulations.launcher.workers.Simulator;
+import hearsay.simulations.simulator.command.sim.SeedProgressBar;
+import hearsay.simulations.simulator.experiment.runner.SeedRange;
+import hearsay.simulations.simulator.experiment.runner.SeedResult;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;

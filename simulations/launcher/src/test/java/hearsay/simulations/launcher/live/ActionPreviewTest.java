@@ -3,6 +3,7 @@ package hearsay.simulations.launcher.live;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.simulations.console.web.FormData;
 import hearsay.simulations.launcher.process.ClusterOverview;
 import hearsay.simulations.launcher.process.LaunchedMember;
 import hearsay.simulations.launcher.process.NodeStatus;
@@ -12,7 +13,6 @@ import hearsay.simulations.launcher.process.PartitionManager;
 import hearsay.simulations.launcher.process.StateFile;
 import hearsay.simulations.launcher.program.NodeKind;
 import hearsay.simulations.launcher.reshard.ClusterNodesLine;
-import hearsay.simulations.console.web.FormData;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,10 +2,10 @@ package hearsay.simulations.launcher.workers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.simulator.experiment.runner.SeedResult;
 import hearsay.simulations.simulator.judge.invariant.Invariant;
 import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.judge.metric.Metric;
-import hearsay.simulations.simulator.experiment.runner.SeedResult;
 import hearsay.tiers.StoredData;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package hearsay.simulations.observer.eventlog;
 
 import hearsay.gossip.model.NodeId;
 import hearsay.node.port.Log;
-import hearsay.simulations.observer.serverlog.ServerEvent;
 import hearsay.simulations.faults.testbed.Fact;
 import hearsay.simulations.faults.testbed.ScenarioTestbed;
+import hearsay.simulations.observer.serverlog.ServerEvent;
 import java.util.List;
 import java.util.Optional;
 

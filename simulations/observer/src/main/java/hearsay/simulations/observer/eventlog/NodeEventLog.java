@@ -2,8 +2,8 @@ package hearsay.simulations.observer.eventlog;
 
 import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.node.port.Log;
-import hearsay.simulations.observer.serverlog.SentinelLogParser;
 import hearsay.simulations.faults.testbed.Fact;
+import hearsay.simulations.observer.serverlog.SentinelLogParser;
 import java.util.Optional;
 
 /// A node's log, which writes to the world's event log.

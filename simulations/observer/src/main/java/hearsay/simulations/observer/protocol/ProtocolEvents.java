@@ -1,16 +1,16 @@
 package hearsay.simulations.observer.protocol;
 
 import hearsay.gossip.eventlog.Level;
+import hearsay.simulations.faults.fault.Topology;
+import hearsay.simulations.faults.testbed.Fact;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.LogLine;
 import hearsay.simulations.observer.eventlog.MemberEvent;
 import hearsay.simulations.observer.eventlog.PlatformEvents;
 import hearsay.simulations.observer.eventlog.WorldEvent;
-import hearsay.simulations.faults.fault.Topology;
 import hearsay.simulations.observer.serverlog.SentinelLine;
 import hearsay.simulations.observer.serverlog.ServerEvent;
 import hearsay.simulations.observer.status.Observer;
-import hearsay.simulations.faults.testbed.Fact;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

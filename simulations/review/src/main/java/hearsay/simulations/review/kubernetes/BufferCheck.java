@@ -1,9 +1,9 @@
 package hearsay.simulations.review.kubernetes;
 
 import hearsay.node.config.ConfigNumbers;
+import hearsay.simulations.faults.text.ByteSizes;
 import hearsay.simulations.review.manifest.ServerConfig;
 import hearsay.simulations.review.manifest.ServerSpec;
-import hearsay.simulations.faults.text.ByteSizes;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

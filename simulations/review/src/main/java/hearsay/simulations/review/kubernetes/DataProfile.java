@@ -1,11 +1,11 @@
 package hearsay.simulations.review.kubernetes;
 
-import hearsay.simulations.simulator.world.doubt.Doubts;
-import hearsay.simulations.simulator.world.memory.DataShape;
 import hearsay.simulations.faults.text.ByteSizes;
 import hearsay.simulations.simulator.world.DataInputs;
 import hearsay.simulations.simulator.world.DataPlan;
 import hearsay.simulations.simulator.world.DataRates;
+import hearsay.simulations.simulator.world.doubt.Doubts;
+import hearsay.simulations.simulator.world.memory.DataShape;
 import java.util.List;
 import java.util.OptionalLong;
 

@@ -1,13 +1,13 @@
 package hearsay.simulations.review.kubernetes;
 
 import hearsay.node.config.ConfigNumbers;
+import hearsay.simulations.faults.text.ByteSizes;
 import hearsay.simulations.launcher.deployment.Notices;
+import hearsay.simulations.review.manifest.ServerSpec;
+import hearsay.simulations.simulator.world.DataPlan;
 import hearsay.simulations.simulator.world.memory.MemoryModel;
 import hearsay.simulations.simulator.world.memory.MemoryModel.Fit;
 import hearsay.simulations.simulator.world.memory.MemoryUse;
-import hearsay.simulations.review.manifest.ServerSpec;
-import hearsay.simulations.faults.text.ByteSizes;
-import hearsay.simulations.simulator.world.DataPlan;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.stream.Stream;

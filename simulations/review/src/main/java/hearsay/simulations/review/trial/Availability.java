@@ -2,11 +2,11 @@ package hearsay.simulations.review.trial;
 
 import hearsay.gossip.model.SlotSet;
 import hearsay.node.server.Conditions.Condition;
-import hearsay.simulations.simulator.world.binary.ReportedStatus;
 import hearsay.simulations.launcher.deployment.Setting;
 import hearsay.simulations.observer.status.ClusterStatus;
 import hearsay.simulations.simulator.world.Host;
 import hearsay.simulations.simulator.world.World;
+import hearsay.simulations.simulator.world.binary.ReportedStatus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package hearsay.simulations.review.trial;
 
-import hearsay.simulations.review.analysis.Failure;
 import hearsay.simulations.console.statistics.Sample;
+import hearsay.simulations.review.analysis.Failure;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;

@@ -1,9 +1,9 @@
 package hearsay.simulations.review.trial;
 
-import hearsay.simulations.simulator.judge.invariant.Invariants;
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.review.analysis.Failure;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.judge.invariant.Invariants;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.run.RunResult;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package hearsay.simulations.review.trial;
 
-import hearsay.simulations.launcher.deployment.Member;
 import hearsay.simulations.faults.fault.Quantities;
+import hearsay.simulations.launcher.deployment.Member;
 import hearsay.simulations.review.analysis.OperatorCommand;
 import hearsay.simulations.review.analysis.RestartPlan;
 import java.time.Duration;

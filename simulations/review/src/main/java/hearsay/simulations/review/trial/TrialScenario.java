@@ -1,13 +1,13 @@
 package hearsay.simulations.review.trial;
 
+import hearsay.simulations.simulator.run.RunPlan;
+import hearsay.simulations.simulator.run.ScenarioRun;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.RealServers;
+import hearsay.simulations.simulator.run.syntax.ScenarioFile;
+import hearsay.simulations.simulator.world.World;
 import hearsay.simulations.simulator.world.binary.ServerException;
 import hearsay.simulations.simulator.world.binary.ServerProgram;
-import hearsay.simulations.simulator.run.syntax.RealServers;
-import hearsay.simulations.simulator.run.RunPlan;
-import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.simulator.run.syntax.ScenarioFile;
-import hearsay.simulations.simulator.run.ScenarioRun;
-import hearsay.simulations.simulator.world.World;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -1,6 +1,5 @@
 package hearsay.simulations.review.verdict;
 
-import hearsay.simulations.simulator.world.binary.ServerException;
 import hearsay.simulations.launcher.deployment.Deployment;
 import hearsay.simulations.launcher.deployment.Member;
 import hearsay.simulations.launcher.deployment.Notices;
@@ -10,6 +9,7 @@ import hearsay.simulations.review.analysis.Remedy;
 import hearsay.simulations.review.analysis.RestartPlan;
 import hearsay.simulations.review.trial.RestartTrial;
 import hearsay.simulations.review.trial.ScenarioWriter;
+import hearsay.simulations.simulator.world.binary.ServerException;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.ArrayList;
 import java.util.List;

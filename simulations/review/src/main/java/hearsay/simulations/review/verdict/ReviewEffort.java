@@ -1,7 +1,7 @@
 package hearsay.simulations.review.verdict;
 
-import hearsay.simulations.simulator.world.binary.ServerProgram;
 import hearsay.simulations.launcher.deployment.Deployment;
+import hearsay.simulations.simulator.world.binary.ServerProgram;
 import java.util.List;
 import java.util.Optional;
 

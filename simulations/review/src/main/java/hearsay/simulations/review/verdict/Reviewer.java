@@ -1,6 +1,5 @@
 package hearsay.simulations.review.verdict;
 
-import hearsay.simulations.simulator.world.binary.ServerPlan;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.launcher.deployment.Deployment;
 import hearsay.simulations.launcher.deployment.Health;
@@ -15,6 +14,7 @@ import hearsay.simulations.review.analysis.GroupOverlap;
 import hearsay.simulations.review.analysis.HealthCheck;
 import hearsay.simulations.review.analysis.Impact;
 import hearsay.simulations.review.analysis.StopCheck;
+import hearsay.simulations.simulator.world.binary.ServerPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package hearsay.simulations.review.verdict;
 
-import hearsay.simulations.simulator.world.binary.ServerPlan;
 import hearsay.simulations.launcher.deployment.Deployment;
 import hearsay.simulations.review.analysis.DoubleFailures;
 import hearsay.simulations.review.analysis.Remedy;
 import hearsay.simulations.review.trial.PartitionTrial;
 import hearsay.simulations.review.trial.PauseTrial;
 import hearsay.simulations.review.trial.TrialScenario;
+import hearsay.simulations.simulator.world.binary.ServerPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

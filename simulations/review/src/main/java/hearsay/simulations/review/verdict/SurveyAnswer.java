@@ -1,5 +1,6 @@
 package hearsay.simulations.review.verdict;
 
+import hearsay.simulations.faults.text.Durations;
 import hearsay.simulations.launcher.deployment.Deployment;
 import hearsay.simulations.launcher.deployment.Member;
 import hearsay.simulations.launcher.deployment.MonitorSettings;
@@ -10,7 +11,6 @@ import hearsay.simulations.review.analysis.OperatorCommand;
 import hearsay.simulations.review.analysis.Remedy;
 import hearsay.simulations.review.trial.FailureTrials;
 import hearsay.simulations.review.trial.PartitionTrial;
-import hearsay.simulations.faults.text.Durations;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

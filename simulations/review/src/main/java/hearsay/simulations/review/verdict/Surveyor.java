@@ -1,6 +1,5 @@
 package hearsay.simulations.review.verdict;
 
-import hearsay.simulations.simulator.world.binary.ServerException;
 import hearsay.simulations.launcher.deployment.Deployment;
 import hearsay.simulations.launcher.deployment.Notices;
 import hearsay.simulations.review.analysis.DoubleFailures;
@@ -14,8 +13,9 @@ import hearsay.simulations.review.trial.PauseTrial;
 import hearsay.simulations.review.trial.ScenarioWriter;
 import hearsay.simulations.simulator.experiment.runner.WorldPool;
 import hearsay.simulations.simulator.run.MemoryEstimate;
-import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.simulator.world.HeartbeatMode;
+import hearsay.simulations.simulator.world.binary.ServerException;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

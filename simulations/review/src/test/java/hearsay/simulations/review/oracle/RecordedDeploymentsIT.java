@@ -2,6 +2,8 @@ package hearsay.simulations.review.oracle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.faults.text.InputException;
+import hearsay.simulations.faults.text.TextFileReader;
 import hearsay.simulations.launcher.deployment.input.InventoryReader;
 import hearsay.simulations.review.oracle.ReviewComparison.Agreement;
 import hearsay.simulations.review.output.ReviewText;
@@ -12,8 +14,6 @@ import hearsay.simulations.review.verdict.ReviewEffort;
 import hearsay.simulations.review.verdict.ReviewQuery;
 import hearsay.simulations.review.verdict.ReviewVerdict;
 import hearsay.simulations.review.verdict.Reviewer;
-import hearsay.simulations.faults.text.InputException;
-import hearsay.simulations.faults.text.TextFileReader;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Randomized;
 import java.nio.charset.StandardCharsets;

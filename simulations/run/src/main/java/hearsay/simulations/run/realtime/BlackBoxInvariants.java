@@ -1,18 +1,18 @@
 package hearsay.simulations.run.realtime;
 
-import hearsay.simulations.simulator.judge.invariant.CheckResults;
-import hearsay.simulations.simulator.judge.history.History;
-import hearsay.simulations.simulator.judge.invariant.InvariantContext;
-import hearsay.simulations.simulator.judge.invariant.RunMonitor;
-import hearsay.simulations.observer.eventlog.EventLogEntry;
-import hearsay.simulations.observer.eventlog.ScenarioClock;
-import hearsay.simulations.simulator.world.network.Tap;
 import hearsay.simulations.launcher.process.ClusterOverview;
 import hearsay.simulations.launcher.process.ClusterStatus;
 import hearsay.simulations.launcher.process.LaunchedMember;
-import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
 import hearsay.simulations.observer.status.Observer;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.invariant.CheckResults;
+import hearsay.simulations.simulator.judge.invariant.InvariantContext;
+import hearsay.simulations.simulator.judge.invariant.RunMonitor;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.world.WorldPlan;
+import hearsay.simulations.simulator.world.network.Tap;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package hearsay.simulations.run.realtime;
 
-import hearsay.simulations.simulator.judge.history.Evictions;
 import hearsay.simulations.launcher.process.NodeStatus;
+import hearsay.simulations.simulator.judge.history.Evictions;
 import hearsay.simulations.simulator.run.EvictionCounters;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package hearsay.simulations.run.realtime;
 
-import hearsay.simulations.observer.eventlog.EventLog;
-import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.faults.testbed.Effect;
 import hearsay.simulations.faults.testbed.Processes;
+import hearsay.simulations.observer.eventlog.EventLog;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

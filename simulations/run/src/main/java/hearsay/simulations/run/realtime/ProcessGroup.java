@@ -2,10 +2,10 @@ package hearsay.simulations.run.realtime;
 
 import hearsay.client.connection.Endpoint;
 import hearsay.simulations.console.CommandFailedException;
+import hearsay.simulations.faults.nemesis.NodeControl;
 import hearsay.simulations.launcher.command.LaunchPlan;
 import hearsay.simulations.launcher.command.ProcessTestbed;
 import hearsay.simulations.launcher.command.TemporaryCluster;
-import hearsay.simulations.faults.nemesis.NodeControl;
 import hearsay.simulations.launcher.process.ClusterOverview;
 import hearsay.simulations.launcher.process.LaunchedMember;
 import hearsay.simulations.launcher.process.NodeStatus;

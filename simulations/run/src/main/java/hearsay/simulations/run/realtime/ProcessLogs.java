@@ -1,17 +1,17 @@
 package hearsay.simulations.run.realtime;
 
+import hearsay.simulations.faults.testbed.Fact;
+import hearsay.simulations.launcher.live.LogReader;
+import hearsay.simulations.launcher.process.ClusterOverview;
+import hearsay.simulations.launcher.process.ClusterOverview.Row;
+import hearsay.simulations.launcher.process.ProcessDirectory;
 import hearsay.simulations.observer.eventlog.EventLog;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.EventNames;
 import hearsay.simulations.observer.eventlog.SentinelMilestoneEvent;
 import hearsay.simulations.observer.eventlog.WorldEvent;
-import hearsay.simulations.launcher.live.LogReader;
-import hearsay.simulations.launcher.process.ClusterOverview;
-import hearsay.simulations.launcher.process.ClusterOverview.Row;
-import hearsay.simulations.launcher.process.ProcessDirectory;
 import hearsay.simulations.observer.serverlog.LoggedLine;
 import hearsay.simulations.observer.serverlog.SentinelLogParser;
-import hearsay.simulations.faults.testbed.Fact;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

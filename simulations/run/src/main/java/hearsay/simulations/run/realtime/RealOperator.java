@@ -2,9 +2,9 @@ package hearsay.simulations.run.realtime;
 
 import hearsay.client.connection.Reply;
 import hearsay.gossip.migration.OtherDatabases;
+import hearsay.simulations.faults.testbed.ClientConnection;
 import hearsay.simulations.launcher.process.ProcessOperator;
 import hearsay.simulations.launcher.program.RespConnection;
-import hearsay.simulations.faults.testbed.ClientConnection;
 import hearsay.simulations.simulator.world.WorldPlan;
 import java.io.IOException;
 import java.time.Duration;

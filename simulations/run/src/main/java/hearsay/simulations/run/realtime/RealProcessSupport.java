@@ -2,11 +2,11 @@ package hearsay.simulations.run.realtime;
 
 import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.faults.fault.ScheduledFault;
-import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.simulator.run.syntax.ScenarioKeys;
-import hearsay.simulations.simulator.run.scenario.Schedule;
-import hearsay.simulations.observer.status.Observer;
 import hearsay.simulations.faults.testbed.RuntimeKind;
+import hearsay.simulations.observer.status.Observer;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.scenario.Schedule;
+import hearsay.simulations.simulator.run.syntax.ScenarioKeys;
 import hearsay.simulations.simulator.world.HeartbeatMode;
 import hearsay.simulations.simulator.world.WorldPlan;
 import java.util.ArrayList;

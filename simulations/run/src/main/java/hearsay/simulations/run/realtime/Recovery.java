@@ -1,8 +1,8 @@
 package hearsay.simulations.run.realtime;
 
+import hearsay.simulations.simulator.judge.history.Operation;
 import hearsay.simulations.simulator.judge.metric.Metric;
 import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.history.Operation;
 import java.util.List;
 import java.util.OptionalInt;
 

@@ -1,19 +1,19 @@
 package hearsay.simulations.run.realtime;
 
 import hearsay.gossip.routing.HashSlot;
-import hearsay.simulations.simulator.judge.history.History;
-import hearsay.simulations.simulator.judge.history.LostWrites;
-import hearsay.simulations.simulator.judge.metric.Metric;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.history.Operation;
-import hearsay.simulations.observer.eventlog.EventLogEntry;
-import hearsay.simulations.observer.eventlog.WorldEvent;
+import hearsay.simulations.console.statistics.Sample;
 import hearsay.simulations.launcher.process.ClusterOverview;
 import hearsay.simulations.launcher.process.ClusterOverview.Row;
 import hearsay.simulations.launcher.program.RespConnection;
 import hearsay.simulations.launcher.program.RespConnection.ErrorReplyException;
 import hearsay.simulations.launcher.reshard.ClusterNodesLine;
-import hearsay.simulations.console.statistics.Sample;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.WorldEvent;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.history.LostWrites;
+import hearsay.simulations.simulator.judge.history.Operation;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.world.SentinelPlan;
 import hearsay.simulations.simulator.world.WorldPlan;
 import java.io.IOException;

@@ -1,10 +1,6 @@
 package hearsay.simulations.run.realtime;
 
 import hearsay.node.fault.ClientFaultRule;
-import hearsay.simulations.observer.eventlog.EventLog;
-import hearsay.simulations.observer.eventlog.EventLogEntry;
-import hearsay.simulations.observer.eventlog.EventNames;
-import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.faults.fault.Capability;
 import hearsay.simulations.faults.fault.Topology;
 import hearsay.simulations.faults.testbed.ClientConnection;
@@ -18,6 +14,10 @@ import hearsay.simulations.faults.testbed.Roles;
 import hearsay.simulations.faults.testbed.RuntimeKind;
 import hearsay.simulations.faults.testbed.ScenarioTestbed;
 import hearsay.simulations.faults.testbed.Target;
+import hearsay.simulations.observer.eventlog.EventLog;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.EventNames;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.simulator.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.List;

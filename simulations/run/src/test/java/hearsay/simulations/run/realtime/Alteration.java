@@ -1,16 +1,16 @@
 package hearsay.simulations.run.realtime;
 
 import hearsay.gossip.bus.BusMessage;
-import hearsay.simulations.simulator.judge.history.ClientCall;
-import hearsay.simulations.simulator.judge.history.History;
-import hearsay.simulations.simulator.judge.invariant.InvariantContext;
-import hearsay.simulations.simulator.judge.history.Operation;
-import hearsay.simulations.simulator.judge.history.OperationOutcome;
-import hearsay.simulations.simulator.judge.history.RedisReply;
 import hearsay.simulations.observer.eventlog.EntryContent;
 import hearsay.simulations.observer.eventlog.MemberEvent;
 import hearsay.simulations.observer.eventlog.SentinelMilestoneEvent;
 import hearsay.simulations.observer.status.InspectedNode;
+import hearsay.simulations.simulator.judge.history.ClientCall;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.history.Operation;
+import hearsay.simulations.simulator.judge.history.OperationOutcome;
+import hearsay.simulations.simulator.judge.history.RedisReply;
+import hearsay.simulations.simulator.judge.invariant.InvariantContext;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;

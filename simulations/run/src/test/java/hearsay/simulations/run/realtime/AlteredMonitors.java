@@ -1,16 +1,16 @@
 package hearsay.simulations.run.realtime;
 
 import hearsay.gossip.bus.BusMessage;
-import hearsay.simulations.simulator.judge.invariant.CheckResults;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.status.Observation;
 import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.history.Operation;
+import hearsay.simulations.simulator.judge.invariant.CheckResults;
 import hearsay.simulations.simulator.judge.invariant.InvariantContext;
 import hearsay.simulations.simulator.judge.invariant.InvariantMonitor;
 import hearsay.simulations.simulator.judge.invariant.InvariantResult;
-import hearsay.simulations.simulator.judge.history.Operation;
 import hearsay.simulations.simulator.judge.invariant.RunMonitor;
-import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.simulator.world.network.Tap;
-import hearsay.simulations.observer.status.Observation;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

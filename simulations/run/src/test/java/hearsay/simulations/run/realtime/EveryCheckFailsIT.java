@@ -2,17 +2,17 @@ package hearsay.simulations.run.realtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.observer.status.Observer;
 import hearsay.simulations.simulator.answer.Verdict;
-import hearsay.simulations.simulator.judge.invariant.InvariantResult;
-import hearsay.simulations.simulator.world.preload.PreloadedProgram;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
-import hearsay.simulations.simulator.run.syntax.RealServers;
+import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.run.RunPlan;
 import hearsay.simulations.simulator.run.RunResult;
-import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import hearsay.simulations.simulator.run.ScenarioRun;
-import hearsay.simulations.observer.status.Observer;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.RealServers;
+import hearsay.simulations.simulator.run.syntax.ScenarioFile;
+import hearsay.simulations.simulator.world.preload.PreloadedProgram;
 import hearsay.tiers.ExternalTools;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

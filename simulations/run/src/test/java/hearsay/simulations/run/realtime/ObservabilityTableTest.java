@@ -2,8 +2,8 @@ package hearsay.simulations.run.realtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.simulator.judge.invariant.Invariants;
 import hearsay.simulations.observer.status.Observer;
+import hearsay.simulations.simulator.judge.invariant.Invariants;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

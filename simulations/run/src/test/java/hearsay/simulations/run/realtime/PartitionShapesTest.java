@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.faults.fault.Fault.Partition.Clients;
 import hearsay.simulations.faults.fault.Fault.Partition.Shape;
+import hearsay.simulations.faults.testbed.Cut;
 import hearsay.simulations.launcher.packets.DirectedLink;
 import hearsay.simulations.launcher.process.PartitionManager;
-import hearsay.simulations.faults.testbed.Cut;
 import java.util.List;
 import java.util.SortedSet;
 import org.junit.jupiter.api.DisplayName;

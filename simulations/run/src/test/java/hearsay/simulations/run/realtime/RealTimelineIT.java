@@ -2,12 +2,12 @@ package hearsay.simulations.run.realtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.observer.timeline.Span;
+import hearsay.simulations.observer.timeline.StateKind;
 import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.run.syntax.ScenarioFile;
-import hearsay.simulations.observer.timeline.Span;
-import hearsay.simulations.observer.timeline.StateKind;
 import hearsay.tiers.ExternalTools;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package hearsay.simulations.serve.real;
 
 import hearsay.node.remote.MembershipView;
-import hearsay.simulations.testkit.hosting.Launching;
 import hearsay.simulations.launcher.process.AkkaOverview;
+import hearsay.simulations.testkit.hosting.Launching;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

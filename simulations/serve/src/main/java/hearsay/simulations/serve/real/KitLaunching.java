@@ -1,9 +1,9 @@
 package hearsay.simulations.serve.real;
 
-import hearsay.simulations.testkit.hosting.Hosting;
-import hearsay.simulations.testkit.hosting.Launching;
 import hearsay.simulations.launcher.command.NodeCacheRecorder;
 import hearsay.simulations.launcher.program.Installation;
+import hearsay.simulations.testkit.hosting.Hosting;
+import hearsay.simulations.testkit.hosting.Launching;
 import java.nio.file.Path;
 
 /// The launcher, as the Java test kit loads it.

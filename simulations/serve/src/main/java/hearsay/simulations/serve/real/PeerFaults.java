@@ -1,7 +1,7 @@
 package hearsay.simulations.serve.real;
 
-import hearsay.simulations.testkit.embedded.LinkConditions;
 import hearsay.simulations.faults.testbed.Route;
+import hearsay.simulations.testkit.embedded.LinkConditions;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

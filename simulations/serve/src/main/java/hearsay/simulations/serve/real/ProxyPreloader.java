@@ -2,8 +2,8 @@ package hearsay.simulations.serve.real;
 
 import hearsay.node.fault.ClientFaults;
 import hearsay.node.host.HostedProxy;
-import hearsay.simulations.testkit.group.GroupNode;
 import hearsay.simulations.launcher.program.RespConnection;
+import hearsay.simulations.testkit.group.GroupNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.List;

@@ -2,8 +2,9 @@ package hearsay.simulations.serve.real;
 
 import hearsay.gossip.version.Release;
 import hearsay.node.proxy.OldConnections;
-import hearsay.simulations.simulator.world.binary.ServerException;
 import hearsay.simulations.faults.fault.Topology;
+import hearsay.simulations.simulator.world.binary.ServerException;
+import hearsay.simulations.simulator.world.preload.ServerExecutable;
 import hearsay.simulations.testkit.group.Group;
 import hearsay.simulations.testkit.group.HostedCluster;
 import hearsay.simulations.testkit.group.HostedManagedPrimary;
@@ -13,7 +14,6 @@ import hearsay.simulations.testkit.hosting.Hosting;
 import hearsay.simulations.testkit.hosting.Hosting.Common;
 import hearsay.simulations.testkit.hosting.ManagedGroup;
 import hearsay.simulations.testkit.hosting.ServerGroup;
-import hearsay.simulations.simulator.world.preload.ServerExecutable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

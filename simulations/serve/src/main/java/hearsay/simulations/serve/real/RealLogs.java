@@ -1,7 +1,7 @@
 package hearsay.simulations.serve.real;
 
-import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.launcher.live.LogReader;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

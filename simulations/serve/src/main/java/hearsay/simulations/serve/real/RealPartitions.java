@@ -1,7 +1,7 @@
 package hearsay.simulations.serve.real;
 
-import hearsay.simulations.launcher.command.ProcessTestbed;
 import hearsay.simulations.faults.testbed.Route;
+import hearsay.simulations.launcher.command.ProcessTestbed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -2,12 +2,12 @@ package hearsay.simulations.serve.real;
 
 import hearsay.node.config.ConfigTokenizer;
 import hearsay.simulations.faults.fault.Topology;
+import hearsay.simulations.faults.testbed.Route;
+import hearsay.simulations.launcher.command.LaunchPlan;
+import hearsay.simulations.launcher.command.TemporaryCluster;
 import hearsay.simulations.testkit.group.CommonDirectives;
 import hearsay.simulations.testkit.group.KitDefaults;
 import hearsay.simulations.testkit.hosting.Hosting;
-import hearsay.simulations.launcher.command.LaunchPlan;
-import hearsay.simulations.launcher.command.TemporaryCluster;
-import hearsay.simulations.faults.testbed.Route;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

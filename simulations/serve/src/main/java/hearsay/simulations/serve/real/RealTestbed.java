@@ -1,13 +1,13 @@
 package hearsay.simulations.serve.real;
 
-import hearsay.simulations.testkit.embedded.HitCounter;
-import hearsay.simulations.testkit.group.Group;
-import hearsay.simulations.testkit.group.GroupTestbed;
 import hearsay.simulations.faults.testbed.Effect;
 import hearsay.simulations.faults.testbed.LinkCondition;
 import hearsay.simulations.faults.testbed.Processes;
 import hearsay.simulations.faults.testbed.RuntimeKind;
 import hearsay.simulations.faults.testbed.Target;
+import hearsay.simulations.testkit.embedded.HitCounter;
+import hearsay.simulations.testkit.group.Group;
+import hearsay.simulations.testkit.group.GroupTestbed;
 
 /// A group of separate processes, as the nemesis sees it. A signal hits all nodes of a JVM.
 /// Thread-safe.

@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.answer;
 
 import hearsay.simulations.observer.eventlog.PlatformEvents.Cause;
+import hearsay.simulations.observer.timeline.State;
 import hearsay.simulations.simulator.world.kubernetes.Probe;
 import hearsay.simulations.simulator.world.memory.MemoryReport;
-import hearsay.simulations.observer.timeline.State;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

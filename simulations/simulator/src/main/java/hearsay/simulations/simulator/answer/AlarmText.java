@@ -1,6 +1,13 @@
 package hearsay.simulations.simulator.answer;
 
+import hearsay.simulations.faults.text.ByteSizes;
+import hearsay.simulations.faults.text.Durations;
 import hearsay.simulations.observer.eventlog.PlatformEvents.Cause;
+import hearsay.simulations.observer.timeline.State;
+import hearsay.simulations.simulator.world.DataPlan;
+import hearsay.simulations.simulator.world.FullSyncTime;
+import hearsay.simulations.simulator.world.SentinelPlan;
+import hearsay.simulations.simulator.world.WorldPlan;
 import hearsay.simulations.simulator.world.kubernetes.DisruptionBudget;
 import hearsay.simulations.simulator.world.kubernetes.KubernetesPlan;
 import hearsay.simulations.simulator.world.kubernetes.Probe;
@@ -8,13 +15,6 @@ import hearsay.simulations.simulator.world.memory.MemoryModel;
 import hearsay.simulations.simulator.world.memory.MemoryPlan;
 import hearsay.simulations.simulator.world.memory.MemoryReport;
 import hearsay.simulations.simulator.world.network.DnsPlan;
-import hearsay.simulations.faults.text.ByteSizes;
-import hearsay.simulations.faults.text.Durations;
-import hearsay.simulations.observer.timeline.State;
-import hearsay.simulations.simulator.world.DataPlan;
-import hearsay.simulations.simulator.world.FullSyncTime;
-import hearsay.simulations.simulator.world.SentinelPlan;
-import hearsay.simulations.simulator.world.WorldPlan;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -1,13 +1,13 @@
 package hearsay.simulations.simulator.answer;
 
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.world.memory.MemoryReport;
-import hearsay.simulations.simulator.run.RunResult;
-import hearsay.simulations.simulator.judge.shard.ShardHistory;
 import hearsay.simulations.observer.timeline.Span;
 import hearsay.simulations.observer.timeline.State;
 import hearsay.simulations.observer.timeline.Timeline;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.shard.ShardHistory;
+import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.world.WorldPlan;
+import hearsay.simulations.simulator.world.memory.MemoryReport;
 import java.util.ArrayList;
 import java.util.List;
 

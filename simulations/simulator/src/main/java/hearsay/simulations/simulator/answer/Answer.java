@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.answer;
 
-import hearsay.simulations.simulator.world.doubt.Doubt;
+import hearsay.simulations.faults.testbed.OwnDefaults;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.faults.testbed.OwnDefaults;
+import hearsay.simulations.simulator.world.doubt.Doubt;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

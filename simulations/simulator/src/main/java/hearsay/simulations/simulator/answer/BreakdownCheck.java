@@ -1,8 +1,8 @@
 package hearsay.simulations.simulator.answer;
 
+import hearsay.simulations.simulator.judge.limit.Limit;
 import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.simulator.judge.limit.Limit;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.answer;
 
+import hearsay.simulations.faults.text.Durations;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.simulator.judge.history.History;
 import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.observer.eventlog.WorldEvent;
-import hearsay.simulations.simulator.run.RunResult;
-import hearsay.simulations.faults.text.Durations;
 import hearsay.simulations.simulator.load.workload.Workload;
+import hearsay.simulations.simulator.run.RunResult;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.answer;
 
 import hearsay.node.proxy.OldConnections;
+import hearsay.simulations.observer.timeline.State;
 import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.judge.invariant.Invariants;
 import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.run.RunResult;
-import hearsay.simulations.observer.timeline.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.answer;
 
-import hearsay.simulations.simulator.run.RunResult;
-import hearsay.simulations.simulator.judge.shard.ShardHistory.Failover;
 import hearsay.simulations.faults.text.Durations;
 import hearsay.simulations.observer.timeline.Span;
 import hearsay.simulations.observer.timeline.State;
 import hearsay.simulations.observer.timeline.StateKind;
+import hearsay.simulations.simulator.judge.shard.ShardHistory.Failover;
+import hearsay.simulations.simulator.run.RunResult;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

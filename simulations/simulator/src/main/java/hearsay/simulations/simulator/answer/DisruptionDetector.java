@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.answer;
 
 import hearsay.simulations.observer.eventlog.PlatformEvents.Cause;
-import hearsay.simulations.simulator.run.RunResult;
-import hearsay.simulations.simulator.judge.shard.ShardHistory;
 import hearsay.simulations.observer.timeline.Span;
 import hearsay.simulations.observer.timeline.State;
 import hearsay.simulations.observer.timeline.Timeline;
 import hearsay.simulations.observer.timeline.Transfers;
+import hearsay.simulations.simulator.judge.shard.ShardHistory;
+import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.world.WorldPlan;
 import java.util.List;
 import java.util.Optional;

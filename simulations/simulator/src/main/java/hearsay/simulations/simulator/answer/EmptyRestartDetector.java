@@ -1,14 +1,14 @@
 package hearsay.simulations.simulator.answer;
 
-import hearsay.simulations.simulator.judge.history.History;
-import hearsay.simulations.simulator.judge.history.LostWrites;
-import hearsay.simulations.simulator.judge.history.Operation;
-import hearsay.simulations.simulator.run.RunResult;
-import hearsay.simulations.simulator.judge.shard.ShardHistory;
 import hearsay.simulations.observer.status.Durability;
 import hearsay.simulations.observer.timeline.Span;
 import hearsay.simulations.observer.timeline.State;
 import hearsay.simulations.observer.timeline.Timeline;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.history.LostWrites;
+import hearsay.simulations.simulator.judge.history.Operation;
+import hearsay.simulations.simulator.judge.shard.ShardHistory;
+import hearsay.simulations.simulator.run.RunResult;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;

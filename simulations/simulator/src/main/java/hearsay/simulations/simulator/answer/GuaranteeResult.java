@@ -2,9 +2,9 @@ package hearsay.simulations.simulator.answer;
 
 import hearsay.client.demonstration.Breach;
 import hearsay.client.demonstration.Promise;
+import hearsay.simulations.faults.text.Durations;
 import hearsay.simulations.simulator.judge.invariant.CauseFinder;
 import hearsay.simulations.simulator.run.RunResult;
-import hearsay.simulations.faults.text.Durations;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,5 @@
 package hearsay.simulations.simulator.answer;
 
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.metric.Reading;
 import hearsay.simulations.simulator.judge.limit.Aggregate;
 import hearsay.simulations.simulator.judge.limit.Bound;
 import hearsay.simulations.simulator.judge.limit.Criteria;
@@ -9,6 +7,8 @@ import hearsay.simulations.simulator.judge.limit.Judgement;
 import hearsay.simulations.simulator.judge.limit.Limit;
 import hearsay.simulations.simulator.judge.limit.Share;
 import hearsay.simulations.simulator.judge.measure.MemoryMetrics;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.metric.Reading;
 import hearsay.simulations.simulator.judge.recovery.Recovery;
 import hearsay.simulations.simulator.judge.recovery.RecoverySummary;
 import java.util.Collections;

@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.answer;
 
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.simulator.judge.metric.Unit;
 import hearsay.simulations.simulator.judge.limit.Criteria;
 import hearsay.simulations.simulator.judge.limit.Judgement;
 import hearsay.simulations.simulator.judge.limit.Limit;
 import hearsay.simulations.simulator.judge.limit.Share;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.metric.Reading;
+import hearsay.simulations.simulator.judge.metric.Unit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

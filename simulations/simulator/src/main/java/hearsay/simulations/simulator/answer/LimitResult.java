@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.answer;
 
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.simulator.judge.limit.Share;
 import hearsay.simulations.simulator.world.doubt.Doubt;
 import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
-import hearsay.simulations.simulator.judge.limit.Share;
 import java.util.Optional;
 import java.util.OptionalInt;
 

@@ -1,10 +1,10 @@
 package hearsay.simulations.simulator.answer;
 
-import hearsay.simulations.simulator.judge.shard.ServiceHistory;
-import hearsay.simulations.simulator.judge.shard.ShardHistory;
 import hearsay.simulations.observer.timeline.Span;
 import hearsay.simulations.observer.timeline.State;
 import hearsay.simulations.observer.timeline.StateKind;
+import hearsay.simulations.simulator.judge.shard.ServiceHistory;
+import hearsay.simulations.simulator.judge.shard.ShardHistory;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

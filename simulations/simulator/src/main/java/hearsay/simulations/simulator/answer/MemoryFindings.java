@@ -1,10 +1,10 @@
 package hearsay.simulations.simulator.answer;
 
+import hearsay.simulations.faults.text.ByteSizes;
 import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.world.memory.MemoryReport;
 import hearsay.simulations.simulator.world.memory.MemoryUse;
-import hearsay.simulations.simulator.run.RunResult;
-import hearsay.simulations.faults.text.ByteSizes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

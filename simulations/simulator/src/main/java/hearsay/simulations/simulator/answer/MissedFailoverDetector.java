@@ -1,16 +1,16 @@
 package hearsay.simulations.simulator.answer;
 
 import hearsay.gossip.eventlog.ClusterLogEvent;
-import hearsay.simulations.simulator.answer.MissedFailover.Reason;
 import hearsay.simulations.observer.eventlog.PlatformEvents.Cause;
-import hearsay.simulations.simulator.run.RunResult;
-import hearsay.simulations.simulator.judge.shard.LossCause;
-import hearsay.simulations.simulator.judge.shard.ShardHistory;
-import hearsay.simulations.simulator.judge.shard.ShardHistory.Vacancy;
 import hearsay.simulations.observer.timeline.Span;
 import hearsay.simulations.observer.timeline.State;
 import hearsay.simulations.observer.timeline.StateKind;
 import hearsay.simulations.observer.timeline.Timeline;
+import hearsay.simulations.simulator.answer.MissedFailover.Reason;
+import hearsay.simulations.simulator.judge.shard.LossCause;
+import hearsay.simulations.simulator.judge.shard.ShardHistory;
+import hearsay.simulations.simulator.judge.shard.ShardHistory.Vacancy;
+import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.world.WorldPlan;
 import java.util.Comparator;
 import java.util.List;

@@ -1,17 +1,17 @@
 package hearsay.simulations.simulator.answer;
 
+import hearsay.simulations.console.statistics.Distribution;
+import hearsay.simulations.console.statistics.Sample;
+import hearsay.simulations.faults.testbed.OperationState;
+import hearsay.simulations.faults.text.Durations;
+import hearsay.simulations.simulator.judge.history.OtherWrites;
 import hearsay.simulations.simulator.judge.invariant.Invariants;
 import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.history.OtherWrites;
 import hearsay.simulations.simulator.judge.metric.Reading;
 import hearsay.simulations.simulator.judge.metric.Unit;
 import hearsay.simulations.simulator.run.OperationResult;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.console.statistics.Distribution;
-import hearsay.simulations.console.statistics.Sample;
-import hearsay.simulations.faults.testbed.OperationState;
-import hearsay.simulations.faults.text.Durations;
 import hearsay.simulations.simulator.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.Collection;

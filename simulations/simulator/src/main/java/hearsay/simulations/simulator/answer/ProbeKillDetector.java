@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.answer;
 
-import hearsay.simulations.simulator.answer.Alarm.Activity;
 import hearsay.simulations.observer.eventlog.PlatformEvents.Cause;
-import hearsay.simulations.simulator.world.kubernetes.Probe;
-import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.observer.timeline.Span;
 import hearsay.simulations.observer.timeline.State;
 import hearsay.simulations.observer.timeline.Timeline;
+import hearsay.simulations.simulator.answer.Alarm.Activity;
+import hearsay.simulations.simulator.run.RunResult;
+import hearsay.simulations.simulator.world.kubernetes.Probe;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package hearsay.simulations.simulator.answer;
 
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.faults.fault.Fault;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.world.SentinelPlan;
 import java.util.List;

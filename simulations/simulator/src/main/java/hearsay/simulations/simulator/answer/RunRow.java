@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.answer;
 
+import hearsay.simulations.simulator.judge.limit.Aggregate;
+import hearsay.simulations.simulator.judge.limit.Readings;
 import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.simulator.judge.limit.Readings;
-import hearsay.simulations.simulator.judge.limit.Aggregate;
 import hearsay.simulations.simulator.judge.recovery.RecoverySummary;
 import hearsay.simulations.simulator.run.OperationResult;
 import java.util.List;

@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.answer;
 
+import hearsay.simulations.simulator.judge.history.OtherWrites;
+import hearsay.simulations.simulator.judge.limit.Readings;
 import hearsay.simulations.simulator.judge.metric.Evidence;
 import hearsay.simulations.simulator.judge.metric.Metric;
 import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.history.OtherWrites;
 import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.simulator.judge.limit.Readings;
 import hearsay.simulations.simulator.judge.recovery.LoadReport;
 import hearsay.simulations.simulator.judge.recovery.RecoverySummary;
 import hearsay.simulations.simulator.run.OperationResult;

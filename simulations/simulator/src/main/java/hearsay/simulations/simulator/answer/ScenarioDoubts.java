@@ -1,16 +1,16 @@
 package hearsay.simulations.simulator.answer;
 
-import hearsay.simulations.simulator.judge.metric.Evidence;
+import hearsay.simulations.faults.fault.ScheduledFault;
+import hearsay.simulations.faults.syntax.FaultFormatter;
 import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.judge.invariant.Invariants;
-import hearsay.simulations.simulator.world.doubt.Doubt;
-import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
-import hearsay.simulations.simulator.world.doubt.Doubts;
-import hearsay.simulations.faults.fault.ScheduledFault;
+import hearsay.simulations.simulator.judge.metric.Evidence;
 import hearsay.simulations.simulator.run.FaultResult;
 import hearsay.simulations.simulator.run.OperationResult;
 import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.faults.syntax.FaultFormatter;
+import hearsay.simulations.simulator.world.doubt.Doubt;
+import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
+import hearsay.simulations.simulator.world.doubt.Doubts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

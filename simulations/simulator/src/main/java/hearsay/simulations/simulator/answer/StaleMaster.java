@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.answer;
 
 import hearsay.simulations.simulator.judge.history.LostWrites;
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.history.Operation;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.metric.Unit;
-import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.judge.shard.LossCause;
 import hearsay.simulations.simulator.judge.shard.ShardHistory;
+import hearsay.simulations.simulator.run.RunResult;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.answer;
 
 import hearsay.simulations.observer.eventlog.PlatformEvents.Cause;
+import hearsay.simulations.observer.timeline.State;
 import hearsay.simulations.simulator.judge.shard.Downtime;
 import hearsay.simulations.simulator.judge.shard.ServiceHistory;
-import hearsay.simulations.observer.timeline.State;
 import hearsay.simulations.simulator.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.answer;
 
 import hearsay.simulations.observer.eventlog.PlatformEvents.Cause;
+import hearsay.simulations.observer.timeline.Span;
+import hearsay.simulations.observer.timeline.State;
 import hearsay.simulations.simulator.judge.shard.LossCause;
 import hearsay.simulations.simulator.judge.shard.ServiceHistory;
 import hearsay.simulations.simulator.judge.shard.ShardHistory;
-import hearsay.simulations.observer.timeline.Span;
-import hearsay.simulations.observer.timeline.State;
 import hearsay.simulations.simulator.world.WorldPlan;
 import java.util.Optional;
 

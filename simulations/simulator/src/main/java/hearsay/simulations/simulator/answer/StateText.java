@@ -1,8 +1,8 @@
 package hearsay.simulations.simulator.answer;
 
+import hearsay.simulations.faults.text.Durations;
 import hearsay.simulations.observer.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.observer.eventlog.VoteDenialText;
-import hearsay.simulations.faults.text.Durations;
 import hearsay.simulations.observer.timeline.State;
 import java.time.Duration;
 import java.util.Locale;

@@ -1,18 +1,18 @@
 package hearsay.simulations.simulator.answer;
 
 import hearsay.node.proxy.OldConnections;
+import hearsay.simulations.faults.fault.Quantities;
+import hearsay.simulations.observer.status.Durability;
 import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.judge.invariant.Invariants;
 import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.simulator.judge.recovery.LoadReport;
-import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.judge.shard.ShardHistory.Failover;
-import hearsay.simulations.observer.status.Durability;
 import hearsay.simulations.simulator.load.workload.ConnectionOptions;
 import hearsay.simulations.simulator.load.workload.ConnectionOptions.OnReadOnly;
 import hearsay.simulations.simulator.load.workload.RetryOptions;
 import hearsay.simulations.simulator.load.workload.Workload;
+import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.world.WorldPlan;
 import java.time.Duration;
 import java.util.Collections;

@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.answer;
 
-import hearsay.simulations.simulator.judge.history.History;
-import hearsay.simulations.simulator.judge.history.Operation;
 import hearsay.simulations.faults.fault.Fault;
-import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.observer.timeline.State;
 import hearsay.simulations.observer.timeline.Transfers;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.history.Operation;
+import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.world.DataPlan;
 import hearsay.simulations.simulator.world.WorldPlan;
 import java.util.Comparator;

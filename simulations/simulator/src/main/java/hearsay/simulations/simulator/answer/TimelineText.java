@@ -1,7 +1,7 @@
 package hearsay.simulations.simulator.answer;
 
-import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.faults.text.Durations;
+import hearsay.simulations.simulator.run.RunResult;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

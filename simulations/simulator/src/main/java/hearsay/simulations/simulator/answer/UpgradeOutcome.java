@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.answer;
 
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.simulator.run.OperationResult;
-import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.observer.timeline.Span;
 import hearsay.simulations.observer.timeline.State;
 import hearsay.simulations.observer.timeline.StateKind;
 import hearsay.simulations.observer.timeline.Timeline;
+import hearsay.simulations.simulator.run.OperationResult;
+import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.world.WorldPlan;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import hearsay.simulations.faults.nemesis.FaultScheduler;
 import hearsay.simulations.simulator.judge.shard.ShardHistory;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import java.time.Duration;
 import java.util.function.Supplier;
 

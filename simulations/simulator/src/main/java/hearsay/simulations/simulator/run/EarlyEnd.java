@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import hearsay.simulations.faults.nemesis.FaultScheduler;
 import hearsay.simulations.simulator.judge.recovery.RecoveryJudge;
 import hearsay.simulations.simulator.judge.recovery.Series;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import java.util.function.BooleanSupplier;
 
 /// Decides whether a run can end before its duration is over, in any runtime.

@@ -1,8 +1,8 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
-import hearsay.simulations.simulator.judge.history.Evictions;
 import hearsay.simulations.faults.fault.Fault;
+import hearsay.simulations.simulator.judge.history.Evictions;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,13 +1,13 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import hearsay.node.keyspace.Value;
+import hearsay.simulations.observer.status.KeyspaceView;
 import hearsay.simulations.simulator.judge.history.Evictions;
 import hearsay.simulations.simulator.judge.history.StoredKeys;
 import hearsay.simulations.simulator.judge.history.WriteRecorder;
-import hearsay.simulations.observer.status.KeyspaceView;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.world.Host;
 import hearsay.simulations.simulator.world.World;
 import java.util.Map;

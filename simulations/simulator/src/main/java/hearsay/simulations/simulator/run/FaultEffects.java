@@ -1,10 +1,5 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
-import hearsay.simulations.simulator.world.doubt.Doubt;
-import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
-import hearsay.simulations.observer.eventlog.EventLogEntry;
-import hearsay.simulations.observer.eventlog.EventNames;
 import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.faults.fault.ScheduledFault;
 import hearsay.simulations.faults.fault.When;
@@ -12,6 +7,11 @@ import hearsay.simulations.faults.nemesis.FaultScheduler;
 import hearsay.simulations.faults.nemesis.FaultScheduler.Attempt;
 import hearsay.simulations.faults.syntax.FaultFormatter;
 import hearsay.simulations.faults.testbed.Fact;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.EventNames;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.world.doubt.Doubt;
+import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import hearsay.simulations.faults.fault.ScheduledFault;
 import hearsay.simulations.faults.fault.When;
-import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.faults.text.ByteSizes;
 import hearsay.simulations.faults.text.Durations;
 import hearsay.simulations.simulator.load.workload.Workload;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

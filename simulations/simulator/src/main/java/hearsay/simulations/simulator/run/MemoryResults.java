@@ -1,18 +1,18 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
-import hearsay.simulations.simulator.world.doubt.Doubt;
-import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
 import hearsay.simulations.faults.fault.Quantities;
-import hearsay.simulations.simulator.world.memory.MemoryModel;
-import hearsay.simulations.simulator.world.memory.MemoryPlan;
-import hearsay.simulations.simulator.world.memory.MemoryReport;
-import hearsay.simulations.simulator.judge.measure.MemoryMetrics;
 import hearsay.simulations.faults.text.ByteSizes;
 import hearsay.simulations.faults.text.Durations;
+import hearsay.simulations.simulator.judge.measure.MemoryMetrics;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.world.DataPlan;
 import hearsay.simulations.simulator.world.DataRates;
 import hearsay.simulations.simulator.world.WorldPlan;
+import hearsay.simulations.simulator.world.doubt.Doubt;
+import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
+import hearsay.simulations.simulator.world.memory.MemoryModel;
+import hearsay.simulations.simulator.world.memory.MemoryPlan;
+import hearsay.simulations.simulator.world.memory.MemoryReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

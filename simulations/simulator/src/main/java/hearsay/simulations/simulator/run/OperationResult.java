@@ -1,14 +1,14 @@
 package hearsay.simulations.simulator.run;
 
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.simulator.world.doubt.Doubt;
-import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
 import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.faults.fault.ScheduledFault;
-import hearsay.simulations.simulator.world.memory.MemoryReport;
 import hearsay.simulations.faults.nemesis.FaultScheduler;
 import hearsay.simulations.faults.syntax.FaultFormatter;
 import hearsay.simulations.faults.testbed.OperationState;
+import hearsay.simulations.simulator.world.doubt.Doubt;
+import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
+import hearsay.simulations.simulator.world.memory.MemoryReport;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,19 +1,19 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.scenario.SettleTime;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import hearsay.simulations.faults.fault.Fault;
-import hearsay.simulations.simulator.world.kubernetes.KubernetesPlan;
 import hearsay.simulations.faults.nemesis.FaultScheduler;
-import hearsay.simulations.simulator.judge.shard.ShardHistory;
-import hearsay.simulations.simulator.judge.shard.ShardHistory.Vacancy;
 import hearsay.simulations.observer.timeline.State;
 import hearsay.simulations.observer.timeline.Timeline;
+import hearsay.simulations.simulator.judge.shard.ShardHistory;
+import hearsay.simulations.simulator.judge.shard.ShardHistory.Vacancy;
 import hearsay.simulations.simulator.load.workload.ConnectionOptions;
 import hearsay.simulations.simulator.load.workload.LibraryOptions;
 import hearsay.simulations.simulator.load.workload.Workload;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.scenario.SettleTime;
 import hearsay.simulations.simulator.world.DataPlan;
 import hearsay.simulations.simulator.world.WorldPlan;
+import hearsay.simulations.simulator.world.kubernetes.KubernetesPlan;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

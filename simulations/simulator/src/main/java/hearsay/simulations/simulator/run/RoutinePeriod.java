@@ -1,7 +1,7 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import hearsay.simulations.faults.fault.When;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import java.time.Duration;
 import java.util.Comparator;
 

@@ -1,8 +1,8 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import hearsay.simulations.simulator.judge.invariant.InvariantMonitor;
 import hearsay.simulations.simulator.judge.invariant.RunMonitor;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.world.ProcessBehavior;
 
 /// Says how a [ScenarioRun] is made.

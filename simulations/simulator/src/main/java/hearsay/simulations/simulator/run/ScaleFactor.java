@@ -1,14 +1,14 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.simulator.run.syntax.CapacitySyntax;
 
 import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.faults.fault.ScheduledFault;
 import hearsay.simulations.simulator.judge.limit.Limit;
 import hearsay.simulations.simulator.judge.measure.ScaledMetrics;
-import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.simulator.load.workload.Workload;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.CapacitySyntax;
 import hearsay.simulations.simulator.world.WorldPlan;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

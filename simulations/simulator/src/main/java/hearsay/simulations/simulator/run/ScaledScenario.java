@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import hearsay.simulations.simulator.load.workload.ConnectionOptions;
 import hearsay.simulations.simulator.load.workload.LibraryOptions;
 import hearsay.simulations.simulator.load.workload.Workload;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.world.ClientAddresses;
 import hearsay.simulations.simulator.world.LoadScale;
 import hearsay.simulations.simulator.world.LoadScale.Weights;

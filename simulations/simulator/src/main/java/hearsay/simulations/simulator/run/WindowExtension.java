@@ -1,5 +1,4 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.faults.nemesis.FaultScheduler;
@@ -8,6 +7,7 @@ import hearsay.simulations.faults.testbed.OperationState;
 import hearsay.simulations.observer.timeline.Span;
 import hearsay.simulations.observer.timeline.State;
 import hearsay.simulations.observer.timeline.Timeline;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

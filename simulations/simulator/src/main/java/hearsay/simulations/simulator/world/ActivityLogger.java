@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.world;
 
+import hearsay.simulations.faults.text.Durations;
 import hearsay.simulations.observer.eventlog.EventLog;
 import hearsay.simulations.observer.eventlog.LogLine;
 import hearsay.simulations.observer.eventlog.PlatformEvents;
 import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.simulator.world.scheduler.EventQueue;
-import hearsay.simulations.faults.text.Durations;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.world;
 
+import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.observer.eventlog.EventLog;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.PlatformEvents;
 import hearsay.simulations.observer.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.observer.eventlog.WorldEvent;
-import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.simulator.world.kubernetes.DisruptionBudget;
 import hearsay.simulations.simulator.world.kubernetes.KubernetesPlan;
 import hearsay.simulations.simulator.world.kubernetes.NodeDrain;

@@ -1,10 +1,10 @@
 package hearsay.simulations.simulator.world;
 
+import hearsay.simulations.faults.text.ByteSizes;
+import hearsay.simulations.simulator.world.ReportedData.Reading;
 import hearsay.simulations.simulator.world.doubt.Doubt;
 import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
 import hearsay.simulations.simulator.world.memory.DataShape;
-import hearsay.simulations.faults.text.ByteSizes;
-import hearsay.simulations.simulator.world.ReportedData.Reading;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package hearsay.simulations.simulator.world;
 
+import hearsay.simulations.faults.text.ByteSizes;
+import hearsay.simulations.faults.text.Durations;
 import hearsay.simulations.simulator.world.memory.DataShape;
 import hearsay.simulations.simulator.world.memory.MemoryModel;
 import hearsay.simulations.simulator.world.memory.MemoryUse;
-import hearsay.simulations.faults.text.ByteSizes;
-import hearsay.simulations.faults.text.Durations;
 import java.time.Duration;
 
 /// The data that each shard is declared to hold. See [hearsay.node.port.DeclaredData].

@@ -1,8 +1,8 @@
 package hearsay.simulations.simulator.world;
 
-import hearsay.simulations.simulator.world.disk.FileSystemModel;
 import hearsay.simulations.faults.fault.ArgumentChecks;
 import hearsay.simulations.faults.fault.Latency;
+import hearsay.simulations.simulator.world.disk.FileSystemModel;
 import java.time.Duration;
 import java.util.Objects;
 

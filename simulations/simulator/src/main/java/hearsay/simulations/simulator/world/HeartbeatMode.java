@@ -9,9 +9,9 @@ public enum HeartbeatMode {
     EXACT,
 
     /// Shortcuts that make a thousand nodes affordable; see
-    /// [hearsay.simulations.simulator.world.network.FastHeartbeats]. Nodes with no new information for each other
-    /// exchange only pong times, at one instant. Links are open from the start, dead processes get
-    /// no connection attempts, and nodes.conf is written on exit.
+    /// [hearsay.simulations.simulator.world.network.FastHeartbeats]. Nodes with no new information
+    /// for each other exchange only pong times, at one instant. Links are open from the start, dead
+    /// processes get no connection attempts, and nodes.conf is written on exit.
     FAST;
 
     /// Node count from which [#FAST] is the default.

@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.world;
 
 import hearsay.gossip.model.Address;
-import hearsay.simulations.simulator.world.disk.DiskSpeed;
 import hearsay.simulations.faults.fault.Latency;
 import hearsay.simulations.faults.fault.LatencySampler;
+import hearsay.simulations.simulator.world.disk.DiskSpeed;
 import hearsay.simulations.simulator.world.kubernetes.KubernetesPlan;
 import hearsay.simulations.simulator.world.network.Network;
 import hearsay.simulations.simulator.world.network.PathConditions;

@@ -1,5 +1,6 @@
 package hearsay.simulations.simulator.world;
 
+import hearsay.simulations.faults.text.ByteSizes;
 import hearsay.simulations.observer.eventlog.PlatformEvents;
 import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.simulator.world.memory.MemoryPlan.Victim;
@@ -7,7 +8,6 @@ import hearsay.simulations.simulator.world.memory.MemoryReport;
 import hearsay.simulations.simulator.world.memory.MemoryTimeline;
 import hearsay.simulations.simulator.world.memory.MemoryUse;
 import hearsay.simulations.simulator.world.scheduler.EventQueue;
-import hearsay.simulations.faults.text.ByteSizes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

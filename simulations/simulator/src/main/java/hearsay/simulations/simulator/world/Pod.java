@@ -1,16 +1,16 @@
 package hearsay.simulations.simulator.world;
 
+import hearsay.simulations.faults.fault.Fault;
+import hearsay.simulations.faults.testbed.FaultEvent;
+import hearsay.simulations.faults.text.Durations;
 import hearsay.simulations.observer.eventlog.PlatformEvents;
 import hearsay.simulations.observer.eventlog.PlatformEvents.Cause;
 import hearsay.simulations.observer.eventlog.WorldEvent;
-import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.simulator.world.kubernetes.Kubelet;
 import hearsay.simulations.simulator.world.kubernetes.KubernetesPlan;
 import hearsay.simulations.simulator.world.kubernetes.Probe;
 import hearsay.simulations.simulator.world.scheduler.EventQueue;
 import hearsay.simulations.simulator.world.scheduler.ScheduledTask;
-import hearsay.simulations.faults.testbed.FaultEvent;
-import hearsay.simulations.faults.text.Durations;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;

@@ -3,9 +3,9 @@ package hearsay.simulations.simulator.world;
 import hearsay.gossip.member.Member;
 import hearsay.node.parts.NodeComponents;
 import hearsay.sentinel.member.Sentinel;
-import hearsay.simulations.simulator.world.binary.BinaryServer;
 import hearsay.simulations.observer.status.ModelStatus;
 import hearsay.simulations.observer.status.ServerStatus;
+import hearsay.simulations.simulator.world.binary.BinaryServer;
 import org.jspecify.annotations.Nullable;
 
 /// A process on a host, from start to exit.

@@ -3,13 +3,13 @@ package hearsay.simulations.simulator.answer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.simulations.simulator.judge.metric.Evidence;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.simulator.judge.limit.Readings;
 import hearsay.simulations.simulator.judge.invariant.StandardMetrics;
 import hearsay.simulations.simulator.judge.limit.Criteria;
 import hearsay.simulations.simulator.judge.limit.Limit;
+import hearsay.simulations.simulator.judge.limit.Readings;
+import hearsay.simulations.simulator.judge.metric.Evidence;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.metric.Reading;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package hearsay.simulations.simulator.answer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.output.page.RunData;
 import hearsay.simulations.simulator.output.report.ResultJson;
-import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.run.QuickScenario;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.scenario.Scenario;

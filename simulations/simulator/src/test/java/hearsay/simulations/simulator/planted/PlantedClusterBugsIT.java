@@ -3,8 +3,8 @@ package hearsay.simulations.simulator.planted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.gossip.rules.Rules;
-import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.run.RunPlan;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.world.ProcessBehavior;

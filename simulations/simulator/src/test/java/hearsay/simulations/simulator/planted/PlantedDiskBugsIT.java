@@ -3,8 +3,8 @@ package hearsay.simulations.simulator.planted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.disk.Disk;
-import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.run.RunPlan;
 import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import hearsay.simulations.simulator.world.ProcessBehavior;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.simulator.answer.LimitResult;
 import hearsay.simulations.simulator.answer.Outcome;
-import hearsay.simulations.simulator.judge.limit.Criteria;
-import hearsay.simulations.simulator.judge.limit.Limit;
 import hearsay.simulations.simulator.experiment.runner.SeedRange;
 import hearsay.simulations.simulator.experiment.runner.SeedResult;
 import hearsay.simulations.simulator.experiment.runner.Variant;
 import hearsay.simulations.simulator.experiment.runner.VariantResults;
+import hearsay.simulations.simulator.judge.limit.Criteria;
+import hearsay.simulations.simulator.judge.limit.Limit;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

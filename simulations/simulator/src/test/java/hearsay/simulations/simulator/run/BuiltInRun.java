@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 
 import hearsay.simulations.simulator.answer.Verdict;
-import hearsay.simulations.simulator.output.report.AnswerText;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.output.report.AnswerText;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;

@@ -1,5 +1,4 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.syntax.CapacitySyntax;
 
 import static hearsay.simulations.simulator.run.ScenarioFixture.answer;
 import static hearsay.simulations.simulator.run.ScenarioFixture.metric;
@@ -8,14 +7,15 @@ import static hearsay.simulations.simulator.run.ScenarioFixture.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.simulations.faults.testbed.RuntimeKind;
 import hearsay.simulations.simulator.answer.Outcome;
 import hearsay.simulations.simulator.answer.Verdict;
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.run.syntax.CapacitySyntax;
 import hearsay.simulations.simulator.world.doubt.Doubt;
 import hearsay.simulations.simulator.world.doubt.Settlement;
-import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.syntax.InvalidScenarioException;
-import hearsay.simulations.faults.testbed.RuntimeKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

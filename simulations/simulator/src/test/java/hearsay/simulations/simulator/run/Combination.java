@@ -3,9 +3,9 @@ package hearsay.simulations.simulator.run;
 import static java.util.Map.entry;
 
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.simulator.load.pattern.Demonstrations;
 import hearsay.simulations.faults.syntax.FaultKeywords;
 import hearsay.simulations.faults.syntax.ScenarioSection;
+import hearsay.simulations.simulator.load.pattern.Demonstrations;
 import hearsay.simulations.simulator.load.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;

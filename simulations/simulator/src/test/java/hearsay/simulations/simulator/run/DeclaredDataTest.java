@@ -2,8 +2,8 @@ package hearsay.simulations.simulator.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.observer.eventlog.WorldEvent;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

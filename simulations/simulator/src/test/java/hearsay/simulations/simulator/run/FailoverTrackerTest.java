@@ -1,10 +1,10 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.simulator.judge.metric.Metric;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

@@ -1,13 +1,13 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.simulator.answer.RunSummary;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.output.report.AnswerText;
 import hearsay.simulations.simulator.experiment.rerun.AdviceFixture;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.output.report.AnswerText;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import hearsay.tiers.ComputeOnly;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,6 +1,4 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +6,8 @@ import hearsay.simulations.simulator.answer.MetricExplanations;
 import hearsay.simulations.simulator.answer.Verdict;
 import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import org.junit.jupiter.api.Test;
 
 /// The race at the handover of an atomic slot migration, valkey#2724.

@@ -1,15 +1,15 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.syntax.ScenarioFile;
-import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import hearsay.simulations.simulator.judge.invariant.Invariants;
 import hearsay.simulations.observer.eventlog.EventNames;
+import hearsay.simulations.simulator.judge.invariant.Invariants;
 import hearsay.simulations.simulator.load.pattern.Demonstrations;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
+import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.List;
 import java.util.SortedMap;

@@ -1,16 +1,16 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.simulations.simulator.answer.Alarm;
-import hearsay.simulations.simulator.answer.RunSummary;
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.EventNames;
 import hearsay.simulations.observer.eventlog.PlatformEvents;
 import hearsay.simulations.observer.eventlog.WorldEvent;
+import hearsay.simulations.simulator.answer.Alarm;
+import hearsay.simulations.simulator.answer.RunSummary;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.tiers.ComputeOnly;
 import java.util.List;

@@ -3,9 +3,9 @@ package hearsay.simulations.simulator.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.simulator.answer.RunSummary;
+import hearsay.simulations.simulator.judge.limit.Readings;
 import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.simulator.judge.limit.Readings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -3,8 +3,8 @@ package hearsay.simulations.simulator.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.simulator.judge.history.LostWrites;
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.history.Operation;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.metric.Reading;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

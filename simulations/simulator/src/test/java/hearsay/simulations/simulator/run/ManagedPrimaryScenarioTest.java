@@ -10,9 +10,9 @@ import static hearsay.simulations.simulator.run.ScenarioFixture.saveAndLoad;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.history.Operation;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.judge.history.Operation;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;

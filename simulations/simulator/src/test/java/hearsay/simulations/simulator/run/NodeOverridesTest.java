@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.syntax.ScenarioFormatter;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.gossip.member.Member;
 import hearsay.simulations.simulator.judge.history.LostWrites;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.ScenarioFormatter;
 import hearsay.simulations.simulator.world.World;
 import java.util.Objects;
 import java.util.TreeMap;

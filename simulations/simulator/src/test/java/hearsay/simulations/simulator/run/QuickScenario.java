@@ -1,7 +1,7 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.syntax.ScenarioFile;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.regex.Pattern;

@@ -1,13 +1,13 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.simulator.run.syntax.RealServers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.simulator.world.binary.ServerProgram;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.world.preload.PreloadedProgram;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.RealServers;
+import hearsay.simulations.simulator.world.binary.ServerProgram;
+import hearsay.simulations.simulator.world.preload.PreloadedProgram;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import java.util.List;

@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.EventNames;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.judge.invariant.InvariantResult;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import hearsay.tiers.Randomized;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;

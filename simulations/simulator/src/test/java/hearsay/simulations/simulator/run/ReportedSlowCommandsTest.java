@@ -4,8 +4,8 @@ import static hearsay.simulations.simulator.run.ScenarioFixture.failedInvariants
 import static hearsay.simulations.simulator.run.ScenarioFixture.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

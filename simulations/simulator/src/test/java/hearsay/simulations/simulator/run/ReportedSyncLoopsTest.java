@@ -3,8 +3,8 @@ package hearsay.simulations.simulator.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -11,8 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.simulations.simulator.judge.history.History;
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.history.RedisReply;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

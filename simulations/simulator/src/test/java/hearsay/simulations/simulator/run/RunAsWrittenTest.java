@@ -2,8 +2,8 @@ package hearsay.simulations.simulator.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.simulator.output.report.AnswerText;
 import hearsay.simulations.faults.testbed.OperationState;
+import hearsay.simulations.simulator.output.report.AnswerText;
 import org.junit.jupiter.api.Test;
 
 class RunAsWrittenTest {

@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.faults.fault.TargetSelectorText;
-import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.faults.syntax.FaultFormatter;
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.TreeMap;

@@ -2,9 +2,9 @@ package hearsay.simulations.simulator.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.world.HeartbeatMode;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

@@ -1,13 +1,13 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.judge.recovery.Backlog;
 import hearsay.simulations.simulator.judge.recovery.Recovery;
 import hearsay.simulations.simulator.judge.recovery.RecoverySummary;
-import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.run.ScenarioRun.LoadOutcome;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.tiers.Soak;
 import java.util.List;
 import java.util.Optional;

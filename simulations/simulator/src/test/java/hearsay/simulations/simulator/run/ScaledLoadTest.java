@@ -1,6 +1,4 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import static hearsay.simulations.simulator.run.ScenarioFixture.answer;
 import static hearsay.simulations.simulator.run.ScenarioFixture.parse;
@@ -11,15 +9,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import hearsay.simulations.simulator.answer.Answer;
 import hearsay.simulations.simulator.answer.Outcome;
 import hearsay.simulations.simulator.answer.Verdict;
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.recovery.Backlog;
 import hearsay.simulations.simulator.judge.recovery.Margin;
 import hearsay.simulations.simulator.judge.recovery.Recovery;
 import hearsay.simulations.simulator.judge.recovery.Recovery.State;
 import hearsay.simulations.simulator.judge.recovery.RecoverySummary;
-import hearsay.simulations.simulator.experiment.runner.SeedRuns;
-import hearsay.simulations.simulator.run.ScenarioRun.LoadOutcome;
 import hearsay.simulations.simulator.load.workload.Workload;
+import hearsay.simulations.simulator.run.ScenarioRun.LoadOutcome;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,15 +1,15 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.syntax.ScenarioFormatter;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.simulator.answer.OutcomeReport;
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.console.Terminal;
+import hearsay.simulations.simulator.answer.OutcomeReport;
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.output.report.AnswerText;
 import hearsay.simulations.simulator.output.report.ViolationFormatter;
-import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.ScenarioFormatter;
 import java.util.List;
 import java.util.TreeMap;
 

@@ -1,7 +1,7 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import java.util.List;
 
 /// Runs scenarios of the catalogue and returns a line for each: `scenario seed hash`.

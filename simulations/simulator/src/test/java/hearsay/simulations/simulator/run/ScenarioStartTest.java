@@ -2,8 +2,8 @@ package hearsay.simulations.simulator.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.simulator.answer.RunSummary;
 import hearsay.simulations.observer.eventlog.WorldEvent;
+import hearsay.simulations.simulator.answer.RunSummary;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import hearsay.tiers.ComputeOnly;
 import java.util.List;
 import java.util.TreeMap;

@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import hearsay.simulations.simulator.judge.metric.Metric;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Randomized;
 import hearsay.tiers.Soak;

@@ -1,18 +1,18 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.syntax.ScenarioFormatter;
-import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.gossip.version.Release;
+import hearsay.simulations.observer.status.Observer;
 import hearsay.simulations.simulator.answer.Verdict;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
-import hearsay.simulations.observer.status.Observer;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.run.step.KnownFailure;
 import hearsay.simulations.simulator.run.step.ReleaseRanges;
 import hearsay.simulations.simulator.run.step.Step;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
+import hearsay.simulations.simulator.run.syntax.ScenarioFormatter;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.tiers.ComputeOnly;
 import java.util.List;

@@ -1,5 +1,4 @@
 package hearsay.simulations.simulator.run;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import static hearsay.simulations.simulator.run.ScenarioFixture.answer;
 import static hearsay.simulations.simulator.run.ScenarioFixture.parse;
@@ -11,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import hearsay.simulations.simulator.answer.Outcome;
 import hearsay.simulations.simulator.answer.Verdict;
 import hearsay.simulations.simulator.experiment.runner.VariantResults;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

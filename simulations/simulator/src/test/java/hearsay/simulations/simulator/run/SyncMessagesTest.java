@@ -2,8 +2,8 @@ package hearsay.simulations.simulator.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.simulator.answer.Verdict;
 import hearsay.simulations.observer.protocol.Wiretap;
+import hearsay.simulations.simulator.answer.Verdict;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import io.netty.channel.Channel;
 import java.nio.charset.StandardCharsets;

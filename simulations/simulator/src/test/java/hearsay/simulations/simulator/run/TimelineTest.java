@@ -3,11 +3,11 @@ package hearsay.simulations.simulator.run;
 import static hearsay.simulations.simulator.run.ScenarioFixture.metric;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.observer.eventlog.EventLogFormatter;
+import hearsay.simulations.observer.eventlog.Excerpt;
 import hearsay.simulations.simulator.answer.StateText;
 import hearsay.simulations.simulator.answer.TimelineText;
 import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.observer.eventlog.EventLogFormatter;
-import hearsay.simulations.observer.eventlog.Excerpt;
 import hearsay.simulations.simulator.output.report.AnswerText;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

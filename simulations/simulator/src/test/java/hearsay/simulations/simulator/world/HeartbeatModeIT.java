@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import hearsay.gossip.member.Member;
-import hearsay.simulations.simulator.world.doubt.Doubt;
 import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.faults.fault.ScheduledFault;
 import hearsay.simulations.faults.fault.TargetSelector;
 import hearsay.simulations.faults.fault.When;
 import hearsay.simulations.faults.nemesis.FaultScheduler;
 import hearsay.simulations.simulator.run.testbed.SimulatedTestbed;
+import hearsay.simulations.simulator.world.doubt.Doubt;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Soak;
 import java.time.Duration;

@@ -3,8 +3,8 @@ package hearsay.simulations.simulator.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
-import hearsay.simulations.simulator.run.QuickScenario;
 import hearsay.simulations.simulator.judge.shard.LossCause;
+import hearsay.simulations.simulator.run.QuickScenario;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;

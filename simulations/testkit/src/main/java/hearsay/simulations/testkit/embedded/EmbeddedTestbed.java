@@ -1,13 +1,13 @@
 package hearsay.simulations.testkit.embedded;
 
-import hearsay.simulations.testkit.group.Group;
-import hearsay.simulations.testkit.group.GroupTestbed;
 import hearsay.simulations.faults.testbed.Effect;
 import hearsay.simulations.faults.testbed.LinkCondition;
 import hearsay.simulations.faults.testbed.Machines;
 import hearsay.simulations.faults.testbed.Processes;
 import hearsay.simulations.faults.testbed.Route;
 import hearsay.simulations.faults.testbed.Target;
+import hearsay.simulations.testkit.group.Group;
+import hearsay.simulations.testkit.group.GroupTestbed;
 import java.util.Optional;
 
 /// The nodes of a group inside this JVM, as the nemesis sees them. Thread-safe.

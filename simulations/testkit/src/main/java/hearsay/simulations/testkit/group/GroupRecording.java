@@ -1,16 +1,16 @@
 package hearsay.simulations.testkit.group;
 
 import hearsay.client.demonstration.Entry;
-import hearsay.simulations.observer.eventlog.NodeNames;
 import hearsay.simulations.faults.fault.MessageType;
-import hearsay.simulations.testkit.hosting.ProtocolRecording;
+import hearsay.simulations.faults.syntax.SpellingSuggester;
+import hearsay.simulations.faults.testbed.LiveTestbed;
+import hearsay.simulations.observer.eventlog.NodeNames;
 import hearsay.simulations.observer.protocol.Occurrence;
 import hearsay.simulations.observer.protocol.Participants;
 import hearsay.simulations.observer.protocol.ProtocolEvents;
 import hearsay.simulations.observer.protocol.ViewQuery;
 import hearsay.simulations.observer.status.Observer;
-import hearsay.simulations.faults.syntax.SpellingSuggester;
-import hearsay.simulations.faults.testbed.LiveTestbed;
+import hearsay.simulations.testkit.hosting.ProtocolRecording;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;

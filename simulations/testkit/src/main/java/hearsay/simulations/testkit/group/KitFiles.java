@@ -1,11 +1,11 @@
 package hearsay.simulations.testkit.group;
 
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.testkit.hosting.IncludedFiles;
 import hearsay.simulations.faults.syntax.FileLine;
 import hearsay.simulations.faults.syntax.ServerFiles;
 import hearsay.simulations.faults.testbed.OwnDefaults;
 import hearsay.simulations.faults.text.InputException;
+import hearsay.simulations.testkit.hosting.IncludedFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

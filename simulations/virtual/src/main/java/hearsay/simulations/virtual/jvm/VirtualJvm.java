@@ -1,6 +1,9 @@
 package hearsay.simulations.virtual.jvm;
 
 import hearsay.node.link.Links;
+import hearsay.simulations.simulator.world.ClientAddresses;
+import hearsay.simulations.simulator.world.ClientProcess;
+import hearsay.simulations.simulator.world.World;
 import hearsay.simulations.virtual.jvm.jdk.Agent;
 import hearsay.simulations.virtual.jvm.net.NetworkStack;
 import hearsay.simulations.virtual.jvm.patch.JdkPatcher;
@@ -13,9 +16,6 @@ import hearsay.simulations.virtual.jvm.thread.Scheduler;
 import hearsay.simulations.virtual.jvm.thread.Signal;
 import hearsay.simulations.virtual.jvm.thread.SimulatedThread;
 import hearsay.simulations.virtual.jvm.thread.SupervisedThread;
-import hearsay.simulations.simulator.world.ClientAddresses;
-import hearsay.simulations.simulator.world.ClientProcess;
-import hearsay.simulations.simulator.world.World;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;

@@ -2,9 +2,9 @@ package hearsay.simulations.virtual.jvm;
 
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.WorldEvent;
-import hearsay.simulations.virtual.jvm.rewrite.ApplicationLoader;
-import hearsay.simulations.simulator.world.network.NetworkRoute;
 import hearsay.simulations.simulator.world.World;
+import hearsay.simulations.simulator.world.network.NetworkRoute;
+import hearsay.simulations.virtual.jvm.rewrite.ApplicationLoader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

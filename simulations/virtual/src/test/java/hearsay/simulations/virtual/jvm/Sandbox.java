@@ -1,7 +1,7 @@
 package hearsay.simulations.virtual.jvm;
 
-import hearsay.simulations.virtual.jvm.rewrite.ApplicationLoader;
 import hearsay.simulations.simulator.world.World;
+import hearsay.simulations.virtual.jvm.rewrite.ApplicationLoader;
 import java.lang.reflect.InvocationTargetException;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;

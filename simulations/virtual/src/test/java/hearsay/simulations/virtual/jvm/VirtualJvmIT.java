@@ -2,9 +2,9 @@ package hearsay.simulations.virtual.jvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.virtual.jvm.rewrite.ApplicationLoader;
 import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import hearsay.simulations.simulator.world.World;
+import hearsay.simulations.virtual.jvm.rewrite.ApplicationLoader;
 import hearsay.tiers.ComputeOnly;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package hearsay.simulations.claims.claim.metric;
 
-import hearsay.simulations.simulator.answer.Outage;
-import hearsay.simulations.simulator.answer.RunSummary;
-import hearsay.simulations.simulator.judge.metric.Metric;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.history.Operation;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.EventNames;
 import hearsay.simulations.observer.eventlog.WorldEvent;
+import hearsay.simulations.simulator.answer.Outage;
+import hearsay.simulations.simulator.answer.RunSummary;
+import hearsay.simulations.simulator.judge.history.Operation;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.run.RunResult;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,12 +1,12 @@
 package hearsay.simulations.claims.claim.metric;
 
+import hearsay.simulations.observer.timeline.Span;
+import hearsay.simulations.observer.timeline.StateKind;
 import hearsay.simulations.simulator.judge.metric.Metric;
 import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.load.pattern.SessionLine;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.step.StepReport;
-import hearsay.simulations.observer.timeline.Span;
-import hearsay.simulations.observer.timeline.StateKind;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,10 +2,10 @@ package hearsay.simulations.claims.claim.metric;
 
 import hearsay.gossip.model.Slot;
 import hearsay.gossip.routing.HashSlot;
+import hearsay.simulations.faults.fault.Quantities;
+import hearsay.simulations.simulator.judge.history.Operation;
 import hearsay.simulations.simulator.judge.metric.Metric;
 import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.history.Operation;
-import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.simulator.load.pattern.SessionLine;
 import hearsay.simulations.simulator.run.RunResult;
 import java.util.Arrays;

@@ -1,14 +1,14 @@
 package hearsay.simulations.claims.claim.metric;
 
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.metric.Reading;
+import hearsay.simulations.faults.text.Durations;
 import hearsay.simulations.simulator.judge.invariant.StandardMetrics;
-import hearsay.simulations.simulator.judge.metric.Unit;
 import hearsay.simulations.simulator.judge.limit.Aggregate;
 import hearsay.simulations.simulator.judge.limit.Bound;
 import hearsay.simulations.simulator.judge.limit.Judgement;
 import hearsay.simulations.simulator.judge.limit.Limit;
-import hearsay.simulations.faults.text.Durations;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.metric.Reading;
+import hearsay.simulations.simulator.judge.metric.Unit;
 import java.util.List;
 import java.util.Locale;
 

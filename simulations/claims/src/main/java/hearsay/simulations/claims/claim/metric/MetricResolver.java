@@ -1,9 +1,9 @@
 package hearsay.simulations.claims.claim.metric;
 
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.invariant.StandardMetrics;
-import hearsay.simulations.simulator.judge.metric.Unit;
 import hearsay.simulations.simulator.judge.limit.Aggregate;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.metric.Unit;
 import hearsay.simulations.simulator.run.syntax.OldWords;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,12 +1,12 @@
 package hearsay.simulations.claims.claim.metric;
 
 import hearsay.client.demonstration.Entry;
+import hearsay.simulations.simulator.judge.invariant.StandardMetrics;
+import hearsay.simulations.simulator.judge.limit.Readings;
 import hearsay.simulations.simulator.judge.metric.Evidence;
 import hearsay.simulations.simulator.judge.metric.Metric;
 import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.simulator.judge.limit.Readings;
-import hearsay.simulations.simulator.judge.invariant.StandardMetrics;
 import hearsay.simulations.simulator.load.pattern.SessionLine;
 import hearsay.simulations.simulator.run.RunResult;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package hearsay.simulations.dev.experiment.compare;
 
-import hearsay.simulations.simulator.answer.Harm;
-import hearsay.simulations.simulator.judge.invariant.InvariantResult;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.experiment.runner.SeedResult;
-import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.observer.timeline.Span;
 import hearsay.simulations.observer.timeline.StateKind;
+import hearsay.simulations.simulator.answer.Harm;
+import hearsay.simulations.simulator.experiment.runner.SeedResult;
+import hearsay.simulations.simulator.judge.invariant.InvariantResult;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.run.RunResult;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

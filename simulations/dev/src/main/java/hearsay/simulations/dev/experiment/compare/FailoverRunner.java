@@ -1,6 +1,6 @@
 package hearsay.simulations.dev.experiment.compare;
 
-import hearsay.simulations.simulator.judge.measure.FailoverMetrics;
+import hearsay.simulations.faults.text.Durations;
 import hearsay.simulations.launcher.process.ParallelTasks;
 import hearsay.simulations.run.realtime.ElectionCooldown;
 import hearsay.simulations.run.realtime.PortRangeAllocator;
@@ -8,9 +8,9 @@ import hearsay.simulations.run.realtime.ProcessGroup;
 import hearsay.simulations.run.realtime.RealScenarioRun;
 import hearsay.simulations.run.realtime.ScenarioLauncher;
 import hearsay.simulations.run.realtime.WorldKind;
+import hearsay.simulations.simulator.judge.measure.FailoverMetrics;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.faults.text.Durations;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;

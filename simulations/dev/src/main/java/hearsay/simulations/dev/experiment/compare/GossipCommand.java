@@ -9,15 +9,15 @@ import static hearsay.simulations.run.option.NumberOption.TIMEOUT;
 
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.console.Table;
+import hearsay.simulations.console.statistics.MedianConfidenceInterval;
+import hearsay.simulations.console.statistics.Sample;
 import hearsay.simulations.dev.experiment.compare.GossipTrial.Metric;
 import hearsay.simulations.faults.fault.Topology;
+import hearsay.simulations.run.option.ExperimentOptions;
 import hearsay.simulations.run.realtime.PortRangeAllocator;
 import hearsay.simulations.run.realtime.ProcessGroup;
 import hearsay.simulations.run.realtime.WorldKind;
-import hearsay.simulations.run.option.ExperimentOptions;
 import hearsay.simulations.simulator.run.MemoryEstimate;
-import hearsay.simulations.console.statistics.MedianConfidenceInterval;
-import hearsay.simulations.console.statistics.Sample;
 import hearsay.simulations.simulator.world.HeartbeatMode;
 import hearsay.simulations.simulator.world.World;
 import hearsay.simulations.simulator.world.WorldPlan;

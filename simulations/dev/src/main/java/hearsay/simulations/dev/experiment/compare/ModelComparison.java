@@ -1,8 +1,8 @@
 package hearsay.simulations.dev.experiment.compare;
 
+import hearsay.simulations.console.statistics.Sample;
 import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
-import hearsay.simulations.console.statistics.Sample;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

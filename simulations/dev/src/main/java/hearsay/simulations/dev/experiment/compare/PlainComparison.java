@@ -1,21 +1,21 @@
 package hearsay.simulations.dev.experiment.compare;
 
-import hearsay.simulations.simulator.world.binary.ServerProgram;
-import hearsay.simulations.simulator.judge.invariant.Invariants;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.launcher.process.ParallelTasks;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.run.realtime.PortRangeAllocator;
 import hearsay.simulations.run.realtime.ProcessGroup;
 import hearsay.simulations.run.realtime.RealScenarioRun;
 import hearsay.simulations.run.realtime.ScenarioLauncher;
 import hearsay.simulations.run.realtime.WorldKind;
 import hearsay.simulations.simulator.experiment.runner.SeedRange;
-import hearsay.simulations.simulator.run.syntax.RealServers;
+import hearsay.simulations.simulator.judge.invariant.Invariants;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.syntax.InvalidScenarioException;
+import hearsay.simulations.simulator.run.syntax.RealServers;
 import hearsay.simulations.simulator.world.WorldPlan;
+import hearsay.simulations.simulator.world.binary.ServerProgram;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;

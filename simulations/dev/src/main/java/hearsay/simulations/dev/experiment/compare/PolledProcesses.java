@@ -2,9 +2,9 @@ package hearsay.simulations.dev.experiment.compare;
 
 import hearsay.gossip.model.NodeId;
 import hearsay.simulations.launcher.program.RespConnection;
+import hearsay.simulations.launcher.reshard.ClusterNodesLine;
 import hearsay.simulations.run.realtime.Polling;
 import hearsay.simulations.run.realtime.ProcessGroup;
-import hearsay.simulations.launcher.reshard.ClusterNodesLine;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 /// Differential testing: runs the same random history on real servers and on Hearsay, and compares
 /// what nodes and clients see after each step.
-/// [hearsay.simulations.dev.experiment.histories.runner.Side] is the interface shared by cluster and
-/// Sentinel deployments.
+/// [hearsay.simulations.dev.experiment.histories.runner.Side] is the interface shared by cluster
+/// and Sentinel deployments.
 @NullMarked
 package hearsay.simulations.dev.experiment.histories;
 

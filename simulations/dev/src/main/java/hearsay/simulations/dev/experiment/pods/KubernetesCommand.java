@@ -4,11 +4,11 @@ import static hearsay.simulations.run.option.NumberOption.AT_ONCE;
 import static hearsay.simulations.run.option.NumberOption.RUNS;
 import static hearsay.simulations.run.option.NumberOption.SEEDS;
 
+import hearsay.simulations.claims.plain.ServerProgram;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.Table;
-import hearsay.simulations.claims.plain.ServerProgram;
 import hearsay.simulations.launcher.process.ParallelTasks;
 import hearsay.simulations.launcher.program.LocalSystem;
 import hearsay.simulations.run.option.ExperimentOptions;

@@ -2,11 +2,11 @@ package hearsay.simulations.dev.experiment.pods;
 
 import hearsay.node.server.Conditions.Condition;
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.dev.experiment.pods.PodSpec.Feature;
 import hearsay.simulations.claims.plain.ServerProcess;
+import hearsay.simulations.dev.experiment.pods.PodSpec.Feature;
 import hearsay.simulations.simulator.run.RunPlan;
-import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import hearsay.simulations.simulator.run.ScenarioRun;
+import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import hearsay.simulations.simulator.world.Host;
 import hearsay.simulations.simulator.world.World;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package hearsay.simulations.dev.experiment.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.simulator.experiment.runner.SeedResult;
 import hearsay.simulations.simulator.judge.invariant.Invariant;
 import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.experiment.runner.SeedResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

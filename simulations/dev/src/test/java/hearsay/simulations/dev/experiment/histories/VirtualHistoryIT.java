@@ -3,10 +3,10 @@ package hearsay.simulations.dev.experiment.histories;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.version.ServerVersion;
+import hearsay.simulations.claims.plain.ServerProgram;
 import hearsay.simulations.dev.experiment.histories.runner.HistoryKind;
 import hearsay.simulations.dev.experiment.histories.servers.ServerSetup;
 import hearsay.simulations.dev.experiment.histories.servers.VirtualServers;
-import hearsay.simulations.claims.plain.ServerProgram;
 import hearsay.tiers.ComputeOnly;
 import java.time.Duration;
 import java.util.List;

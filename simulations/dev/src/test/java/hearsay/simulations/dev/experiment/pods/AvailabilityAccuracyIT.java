@@ -2,9 +2,9 @@ package hearsay.simulations.dev.experiment.pods;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import hearsay.tiers.Soak;
 import java.nio.file.Path;

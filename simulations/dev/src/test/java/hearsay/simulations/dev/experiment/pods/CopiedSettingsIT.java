@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.config.StockConfig;
 import hearsay.node.host.FreePorts;
-import hearsay.simulations.simulator.world.doubt.Doubt;
-import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
 import hearsay.simulations.claims.plain.ServerProcess;
 import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import hearsay.simulations.simulator.world.World;
+import hearsay.simulations.simulator.world.doubt.Doubt;
+import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package hearsay.simulations.dev.experiment.pods;
 import static hearsay.simulations.dev.experiment.pods.PlainDeployment.GROUP;
 import static hearsay.simulations.dev.experiment.pods.PlainDeployment.HOST;
 
-import hearsay.simulations.dev.experiment.pods.OutageSetting.Topology;
 import hearsay.simulations.claims.plain.ServerProcess;
+import hearsay.simulations.dev.experiment.pods.OutageSetting.Topology;
 import hearsay.simulations.launcher.process.Signal;
 import hearsay.tiers.ExternalTools;
 import java.io.IOException;

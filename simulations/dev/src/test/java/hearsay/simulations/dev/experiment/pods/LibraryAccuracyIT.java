@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.run.RunPlan;
+import hearsay.simulations.simulator.run.ScenarioRun;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.run.syntax.ScenarioFile;
-import hearsay.simulations.simulator.run.ScenarioRun;
 import hearsay.tiers.Soak;
 import java.nio.file.Path;
 import java.util.ArrayList;

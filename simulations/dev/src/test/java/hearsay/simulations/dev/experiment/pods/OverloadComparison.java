@@ -4,8 +4,8 @@ import static hearsay.simulations.dev.experiment.pods.OverloadSetting.FAULT_AT_S
 
 import hearsay.simulations.simulator.judge.recovery.Recovery;
 import hearsay.simulations.simulator.run.RunPlan;
-import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import hearsay.simulations.simulator.run.ScenarioRun;
+import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import java.util.Locale;
 import java.util.TreeMap;
 

@@ -1,9 +1,9 @@
 package hearsay.simulations.dev.experiment.pods;
 
 import hearsay.node.host.FreePorts;
+import hearsay.simulations.claims.plain.ServerProcess;
 import hearsay.simulations.dev.experiment.pods.OutageSetting.Fault;
 import hearsay.simulations.dev.experiment.pods.OutageSetting.Topology;
-import hearsay.simulations.claims.plain.ServerProcess;
 import hearsay.simulations.launcher.process.Signal;
 import hearsay.tiers.ExternalTools;
 import java.io.IOException;

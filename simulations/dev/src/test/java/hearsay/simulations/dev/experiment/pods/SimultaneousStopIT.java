@@ -3,11 +3,11 @@ package hearsay.simulations.dev.experiment.pods;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.simulator.experiment.runner.SeedRuns;
-import hearsay.simulations.simulator.run.syntax.RealServers;
-import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import hearsay.simulations.simulator.command.sim.ServerOption;
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.RealServers;
+import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import java.util.List;

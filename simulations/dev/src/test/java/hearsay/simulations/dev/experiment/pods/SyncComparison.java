@@ -2,8 +2,8 @@ package hearsay.simulations.dev.experiment.pods;
 
 import static hearsay.simulations.dev.experiment.pods.SyncSetting.MB;
 
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import java.util.Locale;

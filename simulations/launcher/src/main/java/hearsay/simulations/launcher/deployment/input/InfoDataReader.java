@@ -1,13 +1,13 @@
 package hearsay.simulations.launcher.deployment.input;
 
-import hearsay.simulations.simulator.world.doubt.Doubt;
-import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
-import hearsay.simulations.simulator.world.memory.MemoryModel;
 import hearsay.simulations.faults.text.ByteSizes;
 import hearsay.simulations.simulator.world.DataKey;
 import hearsay.simulations.simulator.world.DataRates;
 import hearsay.simulations.simulator.world.ReportedData;
 import hearsay.simulations.simulator.world.ReportedData.Reading;
+import hearsay.simulations.simulator.world.doubt.Doubt;
+import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
+import hearsay.simulations.simulator.world.memory.MemoryModel;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -25,7 +25,8 @@ record InfoWrites(InfoSample info) {
         return info.sum(InfoWrites::isWrite, "calls");
     }
 
-    /// Returns the average [hearsay.simulations.simulator.world.memory.DataShape#pagesPerWrite] of the calls.
+    /// Returns the average [hearsay.simulations.simulator.world.memory.DataShape#pagesPerWrite] of
+    /// the calls.
     Reading pagesPerWrite(double pagesPerKey) {
         Optional<Double> calls = calls();
         if (calls.isEmpty())

@@ -1,10 +1,10 @@
 package hearsay.simulations.launcher.deployment.input;
 
+import hearsay.simulations.faults.text.InputException;
 import hearsay.simulations.launcher.deployment.Address;
 import hearsay.simulations.launcher.deployment.Notices;
 import hearsay.simulations.launcher.deployment.Setting;
 import hearsay.simulations.launcher.deployment.config.ConfigLine;
-import hearsay.simulations.faults.text.InputException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,12 +1,12 @@
 package hearsay.simulations.launcher.deployment.places;
 
+import hearsay.simulations.faults.text.InputException;
 import hearsay.simulations.launcher.deployment.Address;
 import hearsay.simulations.launcher.deployment.Deployment;
 import hearsay.simulations.launcher.deployment.IgnoredLine;
 import hearsay.simulations.launcher.deployment.Member;
 import hearsay.simulations.launcher.deployment.Notices;
 import hearsay.simulations.launcher.deployment.Place;
-import hearsay.simulations.faults.text.InputException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

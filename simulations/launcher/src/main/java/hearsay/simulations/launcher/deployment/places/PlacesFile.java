@@ -1,9 +1,9 @@
 package hearsay.simulations.launcher.deployment.places;
 
-import hearsay.simulations.launcher.deployment.IgnoredLine;
-import hearsay.simulations.launcher.deployment.places.TableHeader.Column;
 import hearsay.simulations.faults.text.InputException;
 import hearsay.simulations.faults.text.TextFileReader;
+import hearsay.simulations.launcher.deployment.IgnoredLine;
+import hearsay.simulations.launcher.deployment.places.TableHeader.Column;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

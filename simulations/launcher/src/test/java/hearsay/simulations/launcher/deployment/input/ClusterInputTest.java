@@ -8,13 +8,13 @@ import static hearsay.simulations.launcher.deployment.input.InputFixtures.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.simulations.faults.text.TextFileReader;
 import hearsay.simulations.launcher.deployment.Health;
 import hearsay.simulations.launcher.deployment.IgnoredLine;
 import hearsay.simulations.launcher.deployment.Inventory;
 import hearsay.simulations.launcher.deployment.Member;
 import hearsay.simulations.launcher.deployment.OpenSlot;
 import hearsay.simulations.launcher.deployment.Setting;
-import hearsay.simulations.faults.text.TextFileReader;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Locale;

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.simulations.simulator.world.doubt.Doubts;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
@@ -12,6 +11,7 @@ import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import hearsay.simulations.simulator.run.syntax.ScenarioFormatter;
 import hearsay.simulations.simulator.world.DataPlan;
 import hearsay.simulations.simulator.world.DataRates;
+import hearsay.simulations.simulator.world.doubt.Doubts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

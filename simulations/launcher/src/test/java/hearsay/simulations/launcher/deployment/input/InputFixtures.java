@@ -2,11 +2,11 @@ package hearsay.simulations.launcher.deployment.input;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import hearsay.simulations.faults.text.TextFileReader;
 import hearsay.simulations.launcher.deployment.Inventory;
 import hearsay.simulations.launcher.deployment.Member;
 import hearsay.simulations.launcher.deployment.Notice;
 import hearsay.simulations.launcher.deployment.places.PlacesFile;
-import hearsay.simulations.faults.text.TextFileReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

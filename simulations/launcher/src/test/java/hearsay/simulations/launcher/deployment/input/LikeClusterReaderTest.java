@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.gossip.member.Member;
-import hearsay.simulations.simulator.answer.Answer;
 import hearsay.simulations.faults.fault.TargetSelector;
+import hearsay.simulations.simulator.answer.Answer;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;

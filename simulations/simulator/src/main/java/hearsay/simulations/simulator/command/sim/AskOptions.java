@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.command.sim;
 
-import hearsay.simulations.simulator.answer.Outcome;
-import hearsay.simulations.simulator.run.ask.CommandConsole;
-import hearsay.simulations.simulator.run.ask.PastConsole;
 import hearsay.simulations.console.CommandOptions;
 import hearsay.simulations.console.JsonReport;
+import hearsay.simulations.simulator.answer.Outcome;
 import hearsay.simulations.simulator.output.report.CommandLineBuilder;
+import hearsay.simulations.simulator.run.ask.CommandConsole;
+import hearsay.simulations.simulator.run.ask.PastConsole;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -1,8 +1,5 @@
 package hearsay.simulations.simulator.command.sim;
 
-import hearsay.simulations.simulator.output.report.AnswerText;
-import hearsay.simulations.simulator.output.report.OutputDirectory;
-import hearsay.simulations.simulator.output.report.ViolationFormatter;
 import hearsay.simulations.simulator.experiment.rerun.SecondRuns;
 import hearsay.simulations.simulator.experiment.runner.Results;
 import hearsay.simulations.simulator.experiment.runner.RunJournal;
@@ -10,6 +7,9 @@ import hearsay.simulations.simulator.experiment.runner.SeedRange;
 import hearsay.simulations.simulator.experiment.runner.SeedResult;
 import hearsay.simulations.simulator.experiment.runner.Variant;
 import hearsay.simulations.simulator.experiment.runner.VariantResults;
+import hearsay.simulations.simulator.output.report.AnswerText;
+import hearsay.simulations.simulator.output.report.OutputDirectory;
+import hearsay.simulations.simulator.output.report.ViolationFormatter;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,10 +1,10 @@
 package hearsay.simulations.simulator.command.sim;
 
-import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
 import hearsay.simulations.simulator.judge.limit.Criteria;
 import hearsay.simulations.simulator.judge.limit.Limit;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.run.scenario.Study;
+import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.ArrayList;
 import java.util.List;

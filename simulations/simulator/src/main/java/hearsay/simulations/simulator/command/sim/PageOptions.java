@@ -1,13 +1,13 @@
 package hearsay.simulations.simulator.command.sim;
 
 import hearsay.simulations.console.JsonReport;
+import hearsay.simulations.simulator.experiment.rerun.SecondRuns;
+import hearsay.simulations.simulator.experiment.runner.VariantResults;
 import hearsay.simulations.simulator.output.page.ManyRunsData;
 import hearsay.simulations.simulator.output.page.ReportOption;
 import hearsay.simulations.simulator.output.page.RunData;
 import hearsay.simulations.simulator.output.report.CommandLineBuilder;
 import hearsay.simulations.simulator.output.report.SeedsPage;
-import hearsay.simulations.simulator.experiment.rerun.SecondRuns;
-import hearsay.simulations.simulator.experiment.runner.VariantResults;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package hearsay.simulations.simulator.command.sim;
 
-import hearsay.simulations.simulator.world.binary.ServerProgram;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;
-import hearsay.simulations.simulator.run.syntax.ReadOptions;
 import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.ReadOptions;
 import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
-import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.simulator.world.WorldPlan;
+import hearsay.simulations.simulator.world.binary.ServerProgram;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;

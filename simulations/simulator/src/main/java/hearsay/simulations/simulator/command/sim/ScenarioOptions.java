@@ -1,7 +1,7 @@
 package hearsay.simulations.simulator.command.sim;
 
-import hearsay.simulations.simulator.judge.invariant.Invariants;
 import hearsay.simulations.console.ShellQuoting;
+import hearsay.simulations.simulator.judge.invariant.Invariants;
 import hearsay.simulations.simulator.output.report.CommandLineBuilder;
 import hearsay.simulations.simulator.run.scenario.Fix;
 import hearsay.simulations.simulator.run.scenario.Scenario;

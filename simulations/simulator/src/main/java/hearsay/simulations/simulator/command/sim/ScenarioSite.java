@@ -1,19 +1,19 @@
 package hearsay.simulations.simulator.command.sim;
 
-import hearsay.simulations.simulator.run.ask.PastConsole;
+import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.console.web.FormData;
+import hearsay.simulations.console.web.HttpResponse;
+import hearsay.simulations.console.web.PageServer;
 import hearsay.simulations.simulator.experiment.branch.Branch;
 import hearsay.simulations.simulator.experiment.branch.FaultChoice;
 import hearsay.simulations.simulator.experiment.branch.FaultMenu;
-import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.simulator.output.page.BranchData;
 import hearsay.simulations.simulator.output.page.Page;
 import hearsay.simulations.simulator.output.page.RunData;
 import hearsay.simulations.simulator.output.report.CommandLineBuilder;
 import hearsay.simulations.simulator.run.RunResult;
+import hearsay.simulations.simulator.run.ask.PastConsole;
 import hearsay.simulations.syntax.InvalidScenarioException;
-import hearsay.simulations.console.web.FormData;
-import hearsay.simulations.console.web.HttpResponse;
-import hearsay.simulations.console.web.PageServer;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;

@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.command.sim;
 
-import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.console.TerminalWriter;
-import hearsay.simulations.simulator.experiment.runner.SeedResult;
 import hearsay.simulations.faults.text.ControlCharacters;
+import hearsay.simulations.simulator.experiment.runner.SeedResult;
+import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import java.io.PrintWriter;
 import java.util.concurrent.atomic.AtomicInteger;
 import me.tongfei.progressbar.ProgressBar;

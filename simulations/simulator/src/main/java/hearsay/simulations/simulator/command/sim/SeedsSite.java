@@ -1,14 +1,14 @@
 package hearsay.simulations.simulator.command.sim;
 
+import hearsay.simulations.console.web.FormData;
+import hearsay.simulations.console.web.HttpResponse;
+import hearsay.simulations.console.web.PageServer;
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.output.page.ManyRunsData;
 import hearsay.simulations.simulator.output.page.Page;
 import hearsay.simulations.simulator.output.page.RunData;
 import hearsay.simulations.simulator.output.report.CommandLineBuilder;
-import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.console.web.FormData;
-import hearsay.simulations.console.web.HttpResponse;
-import hearsay.simulations.console.web.PageServer;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.HashMap;

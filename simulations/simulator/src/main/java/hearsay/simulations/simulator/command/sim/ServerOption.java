@@ -1,10 +1,10 @@
 package hearsay.simulations.simulator.command.sim;
 
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.RealServers;
 import hearsay.simulations.simulator.world.binary.ServerException;
 import hearsay.simulations.simulator.world.binary.ServerProgram;
 import hearsay.simulations.simulator.world.preload.LocalServerFinder;
-import hearsay.simulations.simulator.run.syntax.RealServers;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.PrintWriter;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.command.sim;
 
-import hearsay.simulations.simulator.judge.invariant.Invariant;
-import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.console.ProgramName;
-import hearsay.simulations.simulator.output.report.OutputDirectory;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.experiment.runner.Shrinker;
+import hearsay.simulations.simulator.judge.invariant.Invariant;
+import hearsay.simulations.simulator.judge.invariant.InvariantResult;
+import hearsay.simulations.simulator.output.report.OutputDirectory;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.run.syntax.ScenarioFormatter;

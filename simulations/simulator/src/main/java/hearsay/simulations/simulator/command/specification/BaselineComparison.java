@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.command.specification;
 
-import hearsay.simulations.simulator.answer.Outcome;
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.faults.syntax.ScenarioSection;
+import hearsay.simulations.simulator.answer.Outcome;
 import hearsay.simulations.simulator.command.specification.CheckCounts.Check;
 import hearsay.simulations.simulator.command.specification.CheckCounts.Count;
 import hearsay.simulations.simulator.command.specification.CheckCounts.Kind;
-import hearsay.simulations.faults.syntax.ScenarioSection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,15 +1,15 @@
 package hearsay.simulations.simulator.command.specification;
 
+import hearsay.simulations.observer.serverlog.LoggedLine;
 import hearsay.simulations.simulator.answer.LimitResult;
 import hearsay.simulations.simulator.answer.Outcome;
-import hearsay.simulations.simulator.world.binary.LogVocabulary;
-import hearsay.simulations.simulator.world.binary.ServerException;
 import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.judge.invariant.Invariants;
 import hearsay.simulations.simulator.run.RunResult;
-import hearsay.simulations.observer.serverlog.LoggedLine;
 import hearsay.simulations.simulator.run.step.Step;
 import hearsay.simulations.simulator.run.step.StepReport;
+import hearsay.simulations.simulator.world.binary.LogVocabulary;
+import hearsay.simulations.simulator.world.binary.ServerException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;

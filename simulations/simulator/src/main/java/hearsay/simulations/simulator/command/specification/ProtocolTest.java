@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.command.specification;
 
-import hearsay.simulations.simulator.run.syntax.ReadOptions;
-import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
-import hearsay.simulations.simulator.run.step.Step;
-import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.faults.syntax.SpellingSuggester;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.step.Step;
+import hearsay.simulations.simulator.run.syntax.ReadOptions;
+import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;

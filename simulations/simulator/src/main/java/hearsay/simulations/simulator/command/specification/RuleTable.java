@@ -1,20 +1,20 @@
 package hearsay.simulations.simulator.command.specification;
 
+import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.simulator.answer.Answer;
 import hearsay.simulations.simulator.answer.Outcome;
 import hearsay.simulations.simulator.answer.Verdict;
+import hearsay.simulations.simulator.command.specification.BaselineComparison.Change;
+import hearsay.simulations.simulator.command.specification.RuleResult.Status;
 import hearsay.simulations.simulator.judge.invariant.Invariant;
 import hearsay.simulations.simulator.judge.invariant.InvariantResult;
-import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.simulator.output.page.AnswerData;
+import hearsay.simulations.simulator.output.page.PageData;
+import hearsay.simulations.simulator.world.RulesPlan;
 import hearsay.simulations.simulator.world.doubt.Doubt;
 import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
 import hearsay.simulations.simulator.world.doubt.Doubt.Level;
-import hearsay.simulations.simulator.output.page.AnswerData;
-import hearsay.simulations.simulator.output.page.PageData;
-import hearsay.simulations.simulator.command.specification.BaselineComparison.Change;
-import hearsay.simulations.simulator.command.specification.RuleResult.Status;
-import hearsay.simulations.faults.syntax.ScenarioSection;
-import hearsay.simulations.simulator.world.RulesPlan;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -3,8 +3,6 @@ package hearsay.simulations.simulator.command.specification;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import hearsay.node.port.Log;
-import hearsay.simulations.simulator.world.binary.CrashReport;
-import hearsay.simulations.simulator.world.binary.ServerException;
 import hearsay.simulations.observer.eventlog.EventLog;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.EventLogFormatter;
@@ -13,6 +11,8 @@ import hearsay.simulations.observer.protocol.ProtocolEvents;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.step.StepFormatter;
 import hearsay.simulations.simulator.run.step.StepReport;
+import hearsay.simulations.simulator.world.binary.CrashReport;
+import hearsay.simulations.simulator.world.binary.ServerException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,15 +2,15 @@ package hearsay.simulations.simulator.command.specification;
 
 import hearsay.gossip.version.Release;
 import hearsay.node.version.ServerVersion;
+import hearsay.simulations.simulator.command.sim.ServerOption;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.RealServers;
 import hearsay.simulations.simulator.world.binary.LogVocabulary;
 import hearsay.simulations.simulator.world.binary.ServerPlan;
 import hearsay.simulations.simulator.world.binary.ServerProgram;
 import hearsay.simulations.simulator.world.doubt.Doubt;
 import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
 import hearsay.simulations.simulator.world.preload.PreloadedProgram;
-import hearsay.simulations.simulator.run.syntax.RealServers;
-import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.simulator.command.sim.ServerOption;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.time.Duration;
 import java.util.List;

@@ -2,16 +2,16 @@ package hearsay.simulations.simulator.experiment.branch;
 
 import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.faults.fault.ScheduledFault;
+import hearsay.simulations.faults.text.Durations;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.run.ResultPair;
 import hearsay.simulations.simulator.run.RunPlan;
 import hearsay.simulations.simulator.run.RunProgress;
 import hearsay.simulations.simulator.run.RunResult;
+import hearsay.simulations.simulator.run.ScenarioRun;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.run.syntax.ScenarioFile;
-import hearsay.simulations.simulator.run.ScenarioRun;
 import hearsay.simulations.syntax.InvalidScenarioException;
-import hearsay.simulations.faults.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

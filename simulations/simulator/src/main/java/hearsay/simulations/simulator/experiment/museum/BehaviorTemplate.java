@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.experiment.museum;
 
+import hearsay.simulations.faults.text.Durations;
 import hearsay.simulations.simulator.answer.RunSummary;
+import hearsay.simulations.simulator.judge.invariant.StandardMetrics;
 import hearsay.simulations.simulator.judge.metric.Metric;
 import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.invariant.StandardMetrics;
 import hearsay.simulations.simulator.judge.metric.Unit;
 import hearsay.simulations.simulator.run.RunResult;
-import hearsay.simulations.faults.text.Durations;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;

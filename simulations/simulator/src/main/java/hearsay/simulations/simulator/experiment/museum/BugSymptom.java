@@ -3,10 +3,10 @@ package hearsay.simulations.simulator.experiment.museum;
 import hearsay.simulations.simulator.answer.RunSummary;
 import hearsay.simulations.simulator.judge.invariant.Invariant;
 import hearsay.simulations.simulator.judge.invariant.Invariants;
-import hearsay.simulations.simulator.judge.metric.Metric;
-import hearsay.simulations.simulator.judge.metric.Reading;
 import hearsay.simulations.simulator.judge.limit.Judgement;
 import hearsay.simulations.simulator.judge.limit.Limit;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.judge.metric.Reading;
 import hearsay.simulations.simulator.run.RunResult;
 import java.util.List;
 

@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.experiment.museum;
 
-import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.judge.limit.Judgement;
 import hearsay.simulations.simulator.run.RunPlan;
 import hearsay.simulations.simulator.run.RunResult;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.run.ScenarioRun;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import java.time.Duration;
 import java.util.List;
 

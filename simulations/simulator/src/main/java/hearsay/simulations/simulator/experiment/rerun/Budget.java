@@ -1,7 +1,7 @@
 package hearsay.simulations.simulator.experiment.rerun;
 
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.experiment.runner.VariantResults;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import java.util.List;
 
 /// Divides a number of runs among the trials. It counts work instead of time, so that every machine

@@ -1,14 +1,14 @@
 package hearsay.simulations.simulator.experiment.rerun;
 
+import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.simulator.answer.Harm;
 import hearsay.simulations.simulator.answer.Outcome;
 import hearsay.simulations.simulator.answer.Suggestion;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.faults.fault.Quantities;
-import hearsay.simulations.simulator.judge.recovery.Recovery;
 import hearsay.simulations.simulator.experiment.runner.SeedResult;
 import hearsay.simulations.simulator.experiment.runner.VariantResults;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.metric.Reading;
+import hearsay.simulations.simulator.judge.recovery.Recovery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package hearsay.simulations.simulator.experiment.rerun;
 
 import hearsay.simulations.simulator.answer.Harm;
 import hearsay.simulations.simulator.answer.Suggestion;
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.experiment.runner.SeedResult;
 import hearsay.simulations.simulator.experiment.runner.VariantResults;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,6 +1,5 @@
 package hearsay.simulations.simulator.experiment.rerun;
 
-import hearsay.simulations.simulator.world.doubt.Doubt;
 import hearsay.simulations.simulator.experiment.runner.Results;
 import hearsay.simulations.simulator.experiment.runner.SeedRange;
 import hearsay.simulations.simulator.experiment.runner.SeedResult;
@@ -8,6 +7,7 @@ import hearsay.simulations.simulator.experiment.runner.Variant;
 import hearsay.simulations.simulator.experiment.runner.VariantResults;
 import hearsay.simulations.simulator.run.MemoryEstimate;
 import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.world.doubt.Doubt;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.IOException;
 import java.util.ArrayList;

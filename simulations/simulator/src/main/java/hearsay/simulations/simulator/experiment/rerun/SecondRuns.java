@@ -1,10 +1,10 @@
 package hearsay.simulations.simulator.experiment.rerun;
 
-import hearsay.simulations.simulator.answer.Answer;
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.simulator.world.doubt.Settlement;
+import hearsay.simulations.simulator.answer.Answer;
 import hearsay.simulations.simulator.experiment.runner.VariantResults;
 import hearsay.simulations.simulator.run.RunResult;
+import hearsay.simulations.simulator.world.doubt.Settlement;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

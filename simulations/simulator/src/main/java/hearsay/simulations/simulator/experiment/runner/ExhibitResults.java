@@ -1,13 +1,13 @@
 package hearsay.simulations.simulator.experiment.runner;
 
 import hearsay.simulations.simulator.answer.Outcome;
-import hearsay.simulations.simulator.world.doubt.Doubt;
-import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
-import hearsay.simulations.simulator.world.doubt.Doubts;
+import hearsay.simulations.simulator.experiment.museum.BugSymptom;
 import hearsay.simulations.simulator.judge.limit.Criteria;
 import hearsay.simulations.simulator.judge.limit.Judgement;
 import hearsay.simulations.simulator.judge.limit.Share;
-import hearsay.simulations.simulator.experiment.museum.BugSymptom;
+import hearsay.simulations.simulator.world.doubt.Doubt;
+import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
+import hearsay.simulations.simulator.world.doubt.Doubts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;

@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.experiment.runner;
 
-import hearsay.simulations.simulator.world.binary.ServerPlan;
-import hearsay.simulations.simulator.run.syntax.RealServers;
 import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.RealServers;
 import hearsay.simulations.simulator.run.syntax.ScenarioFile;
+import hearsay.simulations.simulator.world.binary.ServerPlan;
 import java.io.PrintWriter;
 import java.util.Optional;
 import java.util.TreeMap;

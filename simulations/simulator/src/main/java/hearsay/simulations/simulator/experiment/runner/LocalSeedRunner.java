@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.experiment.runner;
 
-import hearsay.simulations.simulator.world.binary.ServerException;
 import hearsay.simulations.simulator.judge.invariant.Invariant;
 import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.run.RunResult;
+import hearsay.simulations.simulator.world.binary.ServerException;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package hearsay.simulations.simulator.judge.history;
-import hearsay.simulations.simulator.judge.metric.Reading;
 
+import hearsay.simulations.simulator.judge.metric.Reading;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package hearsay.simulations.simulator.judge.history;
 
-import hearsay.simulations.simulator.judge.history.OperationOutcome.Ok;
 import hearsay.simulations.simulator.judge.column.DictionaryColumn;
 import hearsay.simulations.simulator.judge.column.LongColumn;
+import hearsay.simulations.simulator.judge.history.OperationOutcome.Ok;
 import hearsay.simulations.simulator.world.scheduler.HeapGuard;
 import java.util.AbstractList;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package hearsay.simulations.simulator.judge.history;
 
-import hearsay.simulations.simulator.judge.history.RedisReply.Number;
 import hearsay.simulations.simulator.judge.column.Selection;
+import hearsay.simulations.simulator.judge.history.RedisReply.Number;
 import java.util.List;
 import java.util.function.BiPredicate;
 

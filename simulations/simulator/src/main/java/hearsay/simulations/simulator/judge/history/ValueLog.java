@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.judge.history;
 
 import hearsay.node.replication.ReplicationHistory;
-import hearsay.simulations.simulator.judge.history.ValueLineage.Origin;
 import hearsay.simulations.simulator.judge.column.DictionaryColumn;
 import hearsay.simulations.simulator.judge.column.LongColumn;
+import hearsay.simulations.simulator.judge.history.ValueLineage.Origin;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package hearsay.simulations.simulator.judge.history;
 
+import hearsay.simulations.simulator.judge.column.Selection;
 import hearsay.simulations.simulator.judge.history.RedisReply.Number;
 import hearsay.simulations.simulator.judge.history.RedisReply.Numbers;
-import hearsay.simulations.simulator.judge.column.Selection;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

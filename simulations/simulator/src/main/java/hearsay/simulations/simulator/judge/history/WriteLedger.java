@@ -2,9 +2,9 @@ package hearsay.simulations.simulator.judge.history;
 
 import hearsay.simulations.simulator.judge.column.DictionaryColumn;
 import hearsay.simulations.simulator.judge.column.LongColumn;
-import hearsay.simulations.simulator.world.network.ByteCount;
 import hearsay.simulations.simulator.world.Host;
 import hearsay.simulations.simulator.world.World;
+import hearsay.simulations.simulator.world.network.ByteCount;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;

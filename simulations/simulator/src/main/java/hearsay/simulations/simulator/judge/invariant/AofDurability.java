@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.history.WriteAccounting;
-import hearsay.simulations.simulator.judge.history.Operation;
-import hearsay.simulations.simulator.judge.history.History;
 
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.status.Durability;
 import hearsay.simulations.observer.status.InspectedNode;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.history.Operation;
+import hearsay.simulations.simulator.judge.history.WriteAccounting;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

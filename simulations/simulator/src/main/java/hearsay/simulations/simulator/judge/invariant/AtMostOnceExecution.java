@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.history.OperationOutcome;
-import hearsay.simulations.simulator.judge.history.Operation;
-import hearsay.simulations.simulator.judge.history.History;
-import hearsay.simulations.simulator.judge.history.ClientCall;
 
+import hearsay.simulations.simulator.judge.history.ClientCall;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.history.Operation;
+import hearsay.simulations.simulator.judge.history.OperationOutcome;
 import hearsay.simulations.simulator.judge.history.RedisReply.Number;
 import hearsay.simulations.simulator.judge.history.RedisReply.Numbers;
 import java.util.LinkedHashMap;

@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.judge.invariant;
 
 import hearsay.gossip.eventlog.ClusterLogEvent;
+import hearsay.simulations.faults.testbed.Fact;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.MemberEvent;
 import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.observer.serverlog.IncompatibleSnapshotMatcher;
 import hearsay.simulations.observer.serverlog.ServerEvent;
-import hearsay.simulations.faults.testbed.Fact;
 import java.util.HashSet;
 import java.util.Set;
 

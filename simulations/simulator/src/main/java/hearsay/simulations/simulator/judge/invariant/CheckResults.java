@@ -1,6 +1,6 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.metric.Metric;
 
+import hearsay.simulations.simulator.judge.metric.Metric;
 import java.util.List;
 
 /// The verdicts and metrics of a run.

@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.history.History;
 
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.Slot;
 import hearsay.gossip.model.SlotSet;
 import hearsay.simulations.observer.status.InspectedNode;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.metric.Reading;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.history.History;
 
 import hearsay.simulations.observer.status.InspectedNode;
+import hearsay.simulations.simulator.judge.history.History;
 import java.util.TreeMap;
 
 /// Checks that no two masters have the same config epoch once the cluster is quiescent.

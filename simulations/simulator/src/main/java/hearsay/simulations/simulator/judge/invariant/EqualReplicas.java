@@ -1,8 +1,8 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.history.History;
 
 import hearsay.gossip.model.NodeId;
 import hearsay.simulations.observer.status.InspectedNode;
+import hearsay.simulations.simulator.judge.history.History;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

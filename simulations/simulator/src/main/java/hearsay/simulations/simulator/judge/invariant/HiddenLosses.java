@@ -1,15 +1,15 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.history.WriteAccounting;
-import hearsay.simulations.simulator.judge.history.OperationOutcome;
-import hearsay.simulations.simulator.judge.history.Operation;
-import hearsay.simulations.simulator.judge.history.History;
-import hearsay.simulations.simulator.judge.history.ClientCall;
 
-import hearsay.simulations.simulator.judge.history.RedisReply.Number;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.observer.serverlog.ServerEvent;
 import hearsay.simulations.observer.status.Durability.PersistenceMode;
+import hearsay.simulations.simulator.judge.history.ClientCall;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.history.Operation;
+import hearsay.simulations.simulator.judge.history.OperationOutcome;
+import hearsay.simulations.simulator.judge.history.RedisReply.Number;
+import hearsay.simulations.simulator.judge.history.WriteAccounting;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

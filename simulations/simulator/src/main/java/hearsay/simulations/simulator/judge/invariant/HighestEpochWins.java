@@ -1,14 +1,14 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.history.History;
 
 import hearsay.gossip.bus.BusMessage;
 import hearsay.gossip.model.NodeFlags;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.Slot;
 import hearsay.gossip.model.SlotSet;
+import hearsay.simulations.faults.testbed.Fact;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.status.InspectedNode;
-import hearsay.simulations.faults.testbed.Fact;
+import hearsay.simulations.simulator.judge.history.History;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,12 +1,10 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.history.WriteAccounting;
-import hearsay.simulations.simulator.judge.history.Operation;
-import hearsay.simulations.simulator.judge.history.History;
 
 import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.gossip.model.SlotSet;
 import hearsay.gossip.routing.HashSlot;
 import hearsay.sentinel.model.Milestone;
+import hearsay.simulations.faults.testbed.Fact;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.EventNames;
 import hearsay.simulations.observer.eventlog.MemberEvent;
@@ -15,7 +13,9 @@ import hearsay.simulations.observer.eventlog.SentinelMilestoneEvent;
 import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.observer.status.Durability;
 import hearsay.simulations.observer.status.Durability.PersistenceMode;
-import hearsay.simulations.faults.testbed.Fact;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.history.Operation;
+import hearsay.simulations.simulator.judge.history.WriteAccounting;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package hearsay.simulations.simulator.judge.invariant;
 
-import hearsay.simulations.observer.eventlog.ScenarioClock;
 import hearsay.simulations.faults.fault.Fault;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
 import hearsay.simulations.observer.status.Durability;
 import hearsay.simulations.observer.status.InspectedNode;
 import hearsay.simulations.simulator.world.Host;

@@ -1,18 +1,18 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.simulator.judge.history.Operation;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.metric.Metric;
-import hearsay.simulations.simulator.judge.history.History;
 
 import hearsay.gossip.bus.BusMessage;
-import hearsay.simulations.simulator.judge.invariant.InvariantCheck.EventKind;
+import hearsay.simulations.faults.testbed.Fact;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
-import hearsay.simulations.simulator.world.network.Tap;
 import hearsay.simulations.observer.status.Observation;
 import hearsay.simulations.observer.status.Observer;
-import hearsay.simulations.faults.testbed.Fact;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.history.Operation;
+import hearsay.simulations.simulator.judge.invariant.InvariantCheck.EventKind;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.metric.Reading;
 import hearsay.simulations.simulator.world.World;
+import hearsay.simulations.simulator.world.network.Tap;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

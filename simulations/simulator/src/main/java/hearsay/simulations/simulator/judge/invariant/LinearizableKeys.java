@@ -1,8 +1,8 @@
 package hearsay.simulations.simulator.judge.invariant;
+
+import hearsay.simulations.simulator.judge.history.History;
 import hearsay.simulations.simulator.judge.history.Operation;
 import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.history.History;
-
 import org.jspecify.annotations.Nullable;
 
 /// Checks that every key is linearizable; see [LinearizabilityChecker].

@@ -1,8 +1,8 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.history.Operation;
-import hearsay.simulations.simulator.judge.history.Mix64;
-import hearsay.simulations.simulator.judge.history.ClientCall;
 
+import hearsay.simulations.simulator.judge.history.ClientCall;
+import hearsay.simulations.simulator.judge.history.Mix64;
+import hearsay.simulations.simulator.judge.history.Operation;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,4 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.history.History;
 
 import hearsay.gossip.member.NodesConf;
 import hearsay.gossip.model.NodeFlags;
@@ -9,6 +8,7 @@ import hearsay.gossip.model.SlotSet;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.status.InspectedNode;
 import hearsay.simulations.observer.status.ShardList.Shard;
+import hearsay.simulations.simulator.judge.history.History;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

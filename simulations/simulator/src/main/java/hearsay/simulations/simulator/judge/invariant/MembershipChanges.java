@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.judge.invariant;
 
 import hearsay.gossip.model.NodeId;
+import hearsay.simulations.faults.testbed.Fact;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.status.InspectedNode;
-import hearsay.simulations.faults.testbed.Fact;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,4 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.history.History;
 
 import hearsay.gossip.bus.BusMessage;
 import hearsay.gossip.eventlog.ClusterLogEvent;
@@ -8,6 +6,8 @@ import hearsay.gossip.model.NodeId;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.MemberEvent;
 import hearsay.simulations.observer.status.InspectedNode;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -1,6 +1,4 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.history.History;
 
 import hearsay.sentinel.model.Milestone;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
@@ -8,6 +6,8 @@ import hearsay.simulations.observer.eventlog.LogLine;
 import hearsay.simulations.observer.eventlog.SentinelMilestoneEvent;
 import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.observer.serverlog.ServerEvent;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import java.util.HashSet;
 import java.util.Set;
 

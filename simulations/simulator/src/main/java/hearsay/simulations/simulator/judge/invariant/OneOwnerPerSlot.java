@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.history.History;
 
 import hearsay.gossip.bus.BusMessage;
 import hearsay.gossip.model.NodeFlags;
 import hearsay.gossip.model.NodeId;
 import hearsay.gossip.model.SlotSet;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.history.History;
 
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.LogLine;
 import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.observer.serverlog.SentinelLine;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.history.Operation;
-import hearsay.simulations.simulator.judge.history.History;
 
 import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.status.Observation;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.history.Operation;
+import hearsay.simulations.simulator.world.World;
 import hearsay.simulations.simulator.world.network.Tap;
 import hearsay.simulations.simulator.world.scheduler.EventQueue;
-import hearsay.simulations.observer.status.Observation;
-import hearsay.simulations.simulator.world.World;
 import java.util.Collection;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

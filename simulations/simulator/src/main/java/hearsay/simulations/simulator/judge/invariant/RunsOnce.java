@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.history.RecordedCommands;
-import hearsay.simulations.simulator.judge.history.OperationOutcome;
-import hearsay.simulations.simulator.judge.history.Operation;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.history.History;
-import hearsay.simulations.simulator.judge.history.ClientCall;
 
 import hearsay.node.fault.LoggedCommand;
+import hearsay.simulations.simulator.judge.history.ClientCall;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.history.Operation;
+import hearsay.simulations.simulator.judge.history.OperationOutcome;
+import hearsay.simulations.simulator.judge.history.RecordedCommands;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.history.History;
 
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.world.Host;
 import hearsay.simulations.simulator.world.SentinelPlan;
 import hearsay.simulations.simulator.world.World;

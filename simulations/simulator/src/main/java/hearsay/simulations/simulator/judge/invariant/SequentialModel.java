@@ -1,10 +1,10 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.history.RedisReply;
-import hearsay.simulations.simulator.judge.history.OperationOutcome;
-import hearsay.simulations.simulator.judge.history.Operation;
-import hearsay.simulations.simulator.judge.history.Mix64;
-import hearsay.simulations.simulator.judge.history.ClientCall;
 
+import hearsay.simulations.simulator.judge.history.ClientCall;
+import hearsay.simulations.simulator.judge.history.Mix64;
+import hearsay.simulations.simulator.judge.history.Operation;
+import hearsay.simulations.simulator.judge.history.OperationOutcome;
+import hearsay.simulations.simulator.judge.history.RedisReply;
 import hearsay.simulations.simulator.judge.history.RedisReply.Nil;
 import hearsay.simulations.simulator.judge.history.RedisReply.Number;
 import hearsay.simulations.simulator.judge.history.RedisReply.Numbers;

@@ -1,10 +1,10 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.history.WriteAccounting;
-import hearsay.simulations.simulator.judge.history.Operation;
-import hearsay.simulations.simulator.judge.history.History;
 
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.status.Durability.PersistenceMode;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.history.Operation;
+import hearsay.simulations.simulator.judge.history.WriteAccounting;
 import java.util.Locale;
 
 /// Checks that a master that is not replaced recovers everything in its last snapshot after a

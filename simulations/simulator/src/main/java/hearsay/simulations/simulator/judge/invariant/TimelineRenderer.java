@@ -1,7 +1,7 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.history.Operation;
 
 import hearsay.simulations.observer.eventlog.ScenarioClock;
+import hearsay.simulations.simulator.judge.history.Operation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

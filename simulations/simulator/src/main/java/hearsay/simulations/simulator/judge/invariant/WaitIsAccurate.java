@@ -1,15 +1,15 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.history.WriteAccounting;
-import hearsay.simulations.simulator.judge.history.OperationOutcome;
-import hearsay.simulations.simulator.judge.history.OperationColumns;
-import hearsay.simulations.simulator.judge.history.Operation;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.history.History;
-import hearsay.simulations.simulator.judge.history.ClientCall;
 
-import hearsay.simulations.simulator.judge.history.RedisReply.Number;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.status.InspectedNode;
+import hearsay.simulations.simulator.judge.history.ClientCall;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.history.Operation;
+import hearsay.simulations.simulator.judge.history.OperationColumns;
+import hearsay.simulations.simulator.judge.history.OperationOutcome;
+import hearsay.simulations.simulator.judge.history.RedisReply.Number;
+import hearsay.simulations.simulator.judge.history.WriteAccounting;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

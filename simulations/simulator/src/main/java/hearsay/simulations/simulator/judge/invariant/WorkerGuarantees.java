@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.metric.Metric;
-import hearsay.simulations.simulator.judge.history.History;
 
 import hearsay.client.demonstration.Breach;
 import hearsay.client.demonstration.Entry;
 import hearsay.client.demonstration.Promise;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

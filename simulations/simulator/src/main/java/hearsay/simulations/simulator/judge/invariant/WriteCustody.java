@@ -1,16 +1,16 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.history.WriteAccounting;
-import hearsay.simulations.simulator.judge.history.Operation;
-import hearsay.simulations.simulator.judge.history.History;
 
 import hearsay.gossip.eventlog.ClusterLogEvent;
 import hearsay.gossip.model.NodeId;
-import hearsay.simulations.simulator.judge.invariant.Incidents.Incident;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.EventNames;
 import hearsay.simulations.observer.eventlog.MemberEvent;
 import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.observer.status.ReplicationPosition;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.history.Operation;
+import hearsay.simulations.simulator.judge.history.WriteAccounting;
+import hearsay.simulations.simulator.judge.invariant.Incidents.Incident;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

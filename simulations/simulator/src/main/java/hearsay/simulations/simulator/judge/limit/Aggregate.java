@@ -1,7 +1,7 @@
 package hearsay.simulations.simulator.judge.limit;
 
-import hearsay.simulations.simulator.judge.metric.Reading;
 import hearsay.simulations.console.statistics.Sample;
+import hearsay.simulations.simulator.judge.metric.Reading;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.regex.MatchResult;

@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.judge.limit;
 
+import hearsay.simulations.faults.text.Typography;
 import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.metric.Reading;
 import hearsay.simulations.simulator.judge.metric.Unit;
-import hearsay.simulations.faults.text.Typography;
 import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.regex.Matcher;

@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.judge.limit;
 
-import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
-import hearsay.simulations.simulator.world.doubt.Doubt.Level;
-import hearsay.simulations.simulator.world.doubt.StrictMode;
 import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.faults.text.Typography;
+import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
+import hearsay.simulations.simulator.world.doubt.Doubt.Level;
+import hearsay.simulations.simulator.world.doubt.StrictMode;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.judge.limit;
 
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.metric.Unit;
 import hearsay.simulations.console.statistics.MedianConfidenceInterval;
 import hearsay.simulations.console.statistics.Sample;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.metric.Unit;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.apache.commons.statistics.distribution.TDistribution;

@@ -1,8 +1,8 @@
 package hearsay.simulations.simulator.judge.limit;
 
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.invariant.StandardMetrics;
 import hearsay.simulations.faults.syntax.SpellingSuggester;
+import hearsay.simulations.simulator.judge.invariant.StandardMetrics;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package hearsay.simulations.simulator.judge.limit;
-import hearsay.simulations.simulator.judge.invariant.StandardMetrics;
-import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.metric.Metric;
-import hearsay.simulations.simulator.judge.metric.Evidence;
 
+import hearsay.simulations.simulator.judge.invariant.StandardMetrics;
+import hearsay.simulations.simulator.judge.metric.Evidence;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.metric.Reading;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

@@ -1,15 +1,15 @@
 package hearsay.simulations.simulator.judge.measure;
 
 import hearsay.client.routing.ErrorKind;
+import hearsay.simulations.console.statistics.Sample;
 import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.history.OperationOutcome;
+import hearsay.simulations.simulator.judge.history.Request;
 import hearsay.simulations.simulator.judge.metric.Metric;
 import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.history.OperationOutcome;
 import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.simulator.judge.history.Request;
 import hearsay.simulations.simulator.judge.shard.RangeHistory;
 import hearsay.simulations.simulator.judge.shard.ServiceHistory;
-import hearsay.simulations.console.statistics.Sample;
 import hearsay.simulations.simulator.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.Collections;

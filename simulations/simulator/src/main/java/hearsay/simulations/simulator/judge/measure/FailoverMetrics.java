@@ -1,16 +1,16 @@
 package hearsay.simulations.simulator.judge.measure;
 
+import hearsay.simulations.faults.text.Durations;
+import hearsay.simulations.observer.timeline.State;
+import hearsay.simulations.observer.timeline.Timeline;
 import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.history.Operation;
 import hearsay.simulations.simulator.judge.metric.Metric;
 import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.history.Operation;
 import hearsay.simulations.simulator.judge.metric.Reading;
 import hearsay.simulations.simulator.judge.shard.ServiceHistory;
 import hearsay.simulations.simulator.judge.shard.ShardHistory;
 import hearsay.simulations.simulator.judge.shard.ShardHistory.Failover;
-import hearsay.simulations.faults.text.Durations;
-import hearsay.simulations.observer.timeline.State;
-import hearsay.simulations.observer.timeline.Timeline;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.judge.measure;
 
+import hearsay.simulations.simulator.judge.limit.Readings;
 import hearsay.simulations.simulator.judge.metric.Metric;
 import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.simulator.judge.limit.Readings;
 import hearsay.simulations.simulator.world.memory.MemoryModel;
 import hearsay.simulations.simulator.world.memory.MemoryReport;
 import hearsay.simulations.simulator.world.memory.MemoryReport.Kill;

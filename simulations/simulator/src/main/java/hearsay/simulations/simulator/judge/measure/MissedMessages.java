@@ -1,14 +1,14 @@
 package hearsay.simulations.simulator.judge.measure;
 
-import hearsay.simulations.simulator.judge.history.ClientCall;
-import hearsay.simulations.simulator.judge.history.History;
-import hearsay.simulations.simulator.judge.metric.Metric;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.history.Operation;
-import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.simulator.judge.history.Subscription;
 import hearsay.simulations.observer.timeline.StateKind;
 import hearsay.simulations.observer.timeline.Timeline;
+import hearsay.simulations.simulator.judge.history.ClientCall;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.history.Operation;
+import hearsay.simulations.simulator.judge.history.Subscription;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.metric.Reading;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

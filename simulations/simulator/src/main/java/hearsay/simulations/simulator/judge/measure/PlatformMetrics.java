@@ -1,13 +1,13 @@
 package hearsay.simulations.simulator.judge.measure;
 
-import hearsay.simulations.simulator.judge.metric.Metric;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.metric.Reading;
 import hearsay.simulations.observer.eventlog.PlatformEvents.Cause;
-import hearsay.simulations.simulator.judge.shard.ServiceHistory;
 import hearsay.simulations.observer.timeline.Span;
 import hearsay.simulations.observer.timeline.State;
 import hearsay.simulations.observer.timeline.Timeline;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.metric.Reading;
+import hearsay.simulations.simulator.judge.shard.ServiceHistory;
 import hearsay.simulations.simulator.world.Host;
 import hearsay.simulations.simulator.world.World;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.judge.measure;
 
-import hearsay.simulations.simulator.judge.metric.Metric;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.metric.Reading;
 import hearsay.simulations.observer.timeline.Timeline;
 import hearsay.simulations.observer.timeline.Transfer;
 import hearsay.simulations.observer.timeline.Transfers;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.metric.Reading;
 import hearsay.simulations.simulator.world.ReplicationLag;
 import hearsay.simulations.simulator.world.World;
 import java.util.ArrayList;

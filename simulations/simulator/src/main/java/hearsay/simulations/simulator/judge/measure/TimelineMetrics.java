@@ -1,15 +1,15 @@
 package hearsay.simulations.simulator.judge.measure;
 
+import hearsay.simulations.observer.timeline.Span;
+import hearsay.simulations.observer.timeline.State;
+import hearsay.simulations.observer.timeline.StateKind;
+import hearsay.simulations.observer.timeline.Timeline;
 import hearsay.simulations.simulator.judge.metric.Metric;
 import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.metric.Reading;
 import hearsay.simulations.simulator.judge.shard.ServiceHistory;
 import hearsay.simulations.simulator.judge.shard.ShardHistory;
 import hearsay.simulations.simulator.judge.shard.ShardHistory.Tenure;
-import hearsay.simulations.observer.timeline.Span;
-import hearsay.simulations.observer.timeline.State;
-import hearsay.simulations.observer.timeline.StateKind;
-import hearsay.simulations.observer.timeline.Timeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

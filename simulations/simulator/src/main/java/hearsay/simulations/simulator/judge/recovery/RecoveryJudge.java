@@ -3,8 +3,8 @@ package hearsay.simulations.simulator.judge.recovery;
 import static hearsay.simulations.simulator.judge.recovery.Series.TICKS_PER_SECOND;
 import static hearsay.simulations.simulator.judge.recovery.Series.TICK_NANOS;
 
-import hearsay.simulations.simulator.judge.recovery.Recovery.State;
 import hearsay.simulations.faults.text.Durations;
+import hearsay.simulations.simulator.judge.recovery.Recovery.State;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.judge.shard;
 
 import hearsay.node.fault.ClientFaultRule;
-import hearsay.simulations.simulator.judge.history.Request;
 import hearsay.simulations.faults.nemesis.FaultScheduler;
 import hearsay.simulations.faults.nemesis.FaultScheduler.Attempt;
+import hearsay.simulations.simulator.judge.history.Request;
 import hearsay.simulations.simulator.judge.shard.ServiceEffect.Delays;
 import hearsay.simulations.simulator.judge.shard.ServiceEffect.HitsRequests;
 import hearsay.simulations.simulator.judge.shard.ServiceEffect.Isolates;

@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.judge.shard;
 
-import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.simulator.judge.history.Request;
 import hearsay.simulations.observer.timeline.Span;
 import hearsay.simulations.observer.timeline.State;
+import hearsay.simulations.simulator.judge.history.Request;
+import hearsay.simulations.simulator.judge.metric.Reading;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.judge.shard;
 
-import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.simulator.judge.history.Request;
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.observer.eventlog.ScenarioClock;
-import hearsay.simulations.simulator.judge.shard.ShardHistory.Vacancy;
 import hearsay.simulations.faults.text.Durations;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
+import hearsay.simulations.simulator.judge.history.Request;
+import hearsay.simulations.simulator.judge.metric.Reading;
+import hearsay.simulations.simulator.judge.shard.ShardHistory.Vacancy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

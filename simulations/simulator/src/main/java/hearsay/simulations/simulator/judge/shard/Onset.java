@@ -1,7 +1,7 @@
 package hearsay.simulations.simulator.judge.shard;
 
-import hearsay.simulations.simulator.judge.shard.NodeObstacles.Obstacle;
 import hearsay.simulations.observer.timeline.Span;
+import hearsay.simulations.simulator.judge.shard.NodeObstacles.Obstacle;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

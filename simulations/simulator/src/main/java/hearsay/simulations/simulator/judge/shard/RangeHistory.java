@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.judge.shard;
 
 import hearsay.gossip.model.SlotSet;
+import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.faults.text.SlotText;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
 import hearsay.simulations.simulator.judge.history.Operation;
 import hearsay.simulations.simulator.judge.history.Request;
-import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.observer.eventlog.ScenarioClock;
 import hearsay.simulations.simulator.judge.shard.ShardHistory.Vacancy;
-import hearsay.simulations.faults.text.SlotText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package hearsay.simulations.simulator.judge.shard;
 
+import hearsay.simulations.simulator.judge.column.Selection;
 import hearsay.simulations.simulator.judge.history.Request;
 import hearsay.simulations.simulator.judge.history.RequestLog;
-import hearsay.simulations.simulator.judge.column.Selection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

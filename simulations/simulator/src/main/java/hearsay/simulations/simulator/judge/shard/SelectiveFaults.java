@@ -1,13 +1,13 @@
 package hearsay.simulations.simulator.judge.shard;
 
 import hearsay.node.fault.ClientFaultRule;
-import hearsay.simulations.simulator.judge.history.Request;
 import hearsay.simulations.faults.nemesis.FaultScheduler;
-import hearsay.simulations.simulator.judge.shard.ServiceEffect.HitsRequests;
-import hearsay.simulations.simulator.judge.shard.ShardHistory.Vacancy;
 import hearsay.simulations.observer.timeline.Span;
 import hearsay.simulations.observer.timeline.State;
 import hearsay.simulations.observer.timeline.Timeline;
+import hearsay.simulations.simulator.judge.history.Request;
+import hearsay.simulations.simulator.judge.shard.ServiceEffect.HitsRequests;
+import hearsay.simulations.simulator.judge.shard.ShardHistory.Vacancy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

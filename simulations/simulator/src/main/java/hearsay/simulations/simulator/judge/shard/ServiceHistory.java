@@ -1,13 +1,13 @@
 package hearsay.simulations.simulator.judge.shard;
 
+import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.faults.nemesis.FaultScheduler;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
+import hearsay.simulations.observer.timeline.Span;
+import hearsay.simulations.observer.timeline.Timeline;
 import hearsay.simulations.simulator.judge.history.History;
 import hearsay.simulations.simulator.judge.history.Request;
 import hearsay.simulations.simulator.judge.history.RequestLog;
-import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.observer.eventlog.ScenarioClock;
-import hearsay.simulations.faults.nemesis.FaultScheduler;
-import hearsay.simulations.observer.timeline.Span;
-import hearsay.simulations.observer.timeline.Timeline;
 import hearsay.simulations.simulator.world.Host;
 import hearsay.simulations.simulator.world.World;
 import hearsay.simulations.simulator.world.WorldPlan;

@@ -2,8 +2,6 @@ package hearsay.simulations.simulator.judge.trace;
 
 import hearsay.gossip.bus.BusMessage;
 import hearsay.simulations.observer.eventlog.WorldEvent;
-import hearsay.simulations.simulator.world.network.StreamTap;
-import hearsay.simulations.simulator.world.network.Tap;
 import hearsay.simulations.observer.traffic.BusReader;
 import hearsay.simulations.observer.traffic.MessageContent;
 import hearsay.simulations.observer.traffic.RecordedMessage;
@@ -11,6 +9,8 @@ import hearsay.simulations.observer.traffic.StreamReader;
 import hearsay.simulations.observer.traffic.Traffic;
 import hearsay.simulations.simulator.world.Host;
 import hearsay.simulations.simulator.world.World;
+import hearsay.simulations.simulator.world.network.StreamTap;
+import hearsay.simulations.simulator.world.network.Tap;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;

@@ -2,9 +2,9 @@ package hearsay.simulations.simulator.load.workload;
 
 import hearsay.client.demonstration.Demonstration;
 import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.world.World;
 import hearsay.simulations.simulator.world.doubt.Doubt;
 import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
-import hearsay.simulations.simulator.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

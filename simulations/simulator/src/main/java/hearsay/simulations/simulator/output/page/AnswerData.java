@@ -1,7 +1,7 @@
 package hearsay.simulations.simulator.output.page;
 
-import hearsay.simulations.simulator.answer.Answer;
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.simulator.answer.Answer;
 import java.util.List;
 import java.util.stream.Stream;
 

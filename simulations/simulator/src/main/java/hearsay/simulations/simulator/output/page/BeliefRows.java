@@ -2,11 +2,11 @@ package hearsay.simulations.simulator.output.page;
 
 import static hearsay.simulations.simulator.output.page.PageData.time;
 
+import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.faults.text.SlotText;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
 import hearsay.simulations.simulator.judge.belief.Belief;
 import hearsay.simulations.simulator.judge.belief.BeliefLog;
-import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.observer.eventlog.ScenarioClock;
-import hearsay.simulations.faults.text.SlotText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -2,10 +2,10 @@ package hearsay.simulations.simulator.output.page;
 
 import static hearsay.simulations.simulator.output.page.PageData.millis;
 
+import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.simulator.experiment.branch.Branch;
 import hearsay.simulations.simulator.experiment.branch.FaultChoice;
 import hearsay.simulations.simulator.experiment.branch.FaultMenu;
-import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.simulator.run.syntax.ScenarioFormatter;
 import hearsay.simulations.simulator.world.WorldPlan;
 import java.util.List;

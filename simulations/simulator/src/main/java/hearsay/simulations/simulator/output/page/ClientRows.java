@@ -3,12 +3,12 @@ package hearsay.simulations.simulator.output.page;
 import static hearsay.simulations.simulator.output.page.PageData.millis;
 import static hearsay.simulations.simulator.output.page.PageData.time;
 
+import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.console.statistics.Sample;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
 import hearsay.simulations.simulator.judge.history.History;
 import hearsay.simulations.simulator.judge.history.Operation;
 import hearsay.simulations.simulator.judge.history.OperationOutcome;
-import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.observer.eventlog.ScenarioClock;
-import hearsay.simulations.console.statistics.Sample;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

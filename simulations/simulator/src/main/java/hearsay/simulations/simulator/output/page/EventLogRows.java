@@ -2,11 +2,11 @@ package hearsay.simulations.simulator.output.page;
 
 import static hearsay.simulations.simulator.output.page.PageData.time;
 
+import hearsay.simulations.faults.testbed.Fact;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.Excerpt;
 import hearsay.simulations.observer.eventlog.NodeNames;
 import hearsay.simulations.observer.eventlog.ScenarioClock;
-import hearsay.simulations.faults.testbed.Fact;
 import hearsay.simulations.simulator.judge.trace.JsonLinesWriter;
 import java.util.ArrayList;
 import java.util.List;

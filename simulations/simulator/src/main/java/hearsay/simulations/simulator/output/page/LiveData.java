@@ -2,13 +2,13 @@ package hearsay.simulations.simulator.output.page;
 
 import static hearsay.simulations.simulator.output.page.PageData.time;
 
-import hearsay.simulations.simulator.judge.belief.BeliefLog;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.observer.eventlog.EventLog;
 import hearsay.simulations.observer.eventlog.ScenarioClock;
 import hearsay.simulations.observer.timeline.Timeline;
 import hearsay.simulations.observer.traffic.RecordedMessage;
 import hearsay.simulations.observer.traffic.Traffic;
+import hearsay.simulations.simulator.judge.belief.BeliefLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.output.page;
 
+import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.simulator.answer.Answer;
 import hearsay.simulations.simulator.answer.ReferenceValue;
 import hearsay.simulations.simulator.answer.Verdict;
 import hearsay.simulations.simulator.judge.metric.Metric;
 import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.console.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -2,11 +2,11 @@ package hearsay.simulations.simulator.output.page;
 
 import static hearsay.simulations.simulator.output.page.PageData.time;
 
-import hearsay.simulations.simulator.answer.StateText;
 import hearsay.simulations.observer.eventlog.ScenarioClock;
 import hearsay.simulations.observer.timeline.Span;
 import hearsay.simulations.observer.timeline.StateKind;
 import hearsay.simulations.observer.timeline.Timeline;
+import hearsay.simulations.simulator.answer.StateText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

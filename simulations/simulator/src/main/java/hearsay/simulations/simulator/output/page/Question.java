@@ -1,8 +1,8 @@
 package hearsay.simulations.simulator.output.page;
 
+import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.metric.Unit;
-import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,15 +1,15 @@
 package hearsay.simulations.simulator.output.page;
 
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.faults.fault.MessageType;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.observer.eventlog.ScenarioClock;
 import hearsay.simulations.observer.eventlog.WorldEvent;
-import hearsay.simulations.faults.fault.MessageType;
 import hearsay.simulations.observer.protocol.Occurrence;
+import hearsay.simulations.observer.traffic.RecordedMessage;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.step.StepFormatter;
 import hearsay.simulations.simulator.run.step.StepReport;
-import hearsay.simulations.faults.syntax.ScenarioSection;
-import hearsay.simulations.observer.traffic.RecordedMessage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

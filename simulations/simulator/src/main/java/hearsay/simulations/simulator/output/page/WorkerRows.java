@@ -4,13 +4,13 @@ import static hearsay.simulations.simulator.output.page.PageData.time;
 
 import hearsay.client.demonstration.Breach;
 import hearsay.client.demonstration.Entry;
-import hearsay.simulations.simulator.judge.history.KeyLifetime;
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.faults.text.Durations;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.WorldEvent;
-import hearsay.simulations.simulator.run.RunResult;
-import hearsay.simulations.faults.text.Durations;
+import hearsay.simulations.simulator.judge.history.KeyLifetime;
 import hearsay.simulations.simulator.load.workload.Program;
+import hearsay.simulations.simulator.run.RunResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

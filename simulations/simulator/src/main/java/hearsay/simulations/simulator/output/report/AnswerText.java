@@ -1,17 +1,17 @@
 package hearsay.simulations.simulator.output.report;
 
+import hearsay.simulations.console.Table;
+import hearsay.simulations.console.Terminal;
+import hearsay.simulations.console.TerminalWriter;
+import hearsay.simulations.faults.text.ControlCharacters;
 import hearsay.simulations.simulator.answer.Answer;
 import hearsay.simulations.simulator.answer.Course;
 import hearsay.simulations.simulator.answer.Headline;
 import hearsay.simulations.simulator.answer.TimelineText;
-import hearsay.simulations.console.Table;
-import hearsay.simulations.console.Terminal;
-import hearsay.simulations.console.TerminalWriter;
 import hearsay.simulations.simulator.experiment.rerun.SecondRuns;
 import hearsay.simulations.simulator.experiment.runner.VariantResults;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.faults.text.ControlCharacters;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package hearsay.simulations.simulator.output.report;
 
+import hearsay.simulations.faults.text.Durations;
 import hearsay.simulations.simulator.answer.Answer;
 import hearsay.simulations.simulator.experiment.branch.Branch;
-import hearsay.simulations.faults.text.Durations;
 import java.util.List;
 
 /// Formats the two runs of a branch side by side.

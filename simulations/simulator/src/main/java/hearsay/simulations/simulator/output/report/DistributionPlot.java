@@ -1,8 +1,8 @@
 package hearsay.simulations.simulator.output.report;
 
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.console.statistics.Distribution;
 import hearsay.simulations.console.statistics.Sample;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

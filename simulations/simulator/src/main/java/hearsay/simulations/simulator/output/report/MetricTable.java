@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.output.report;
 
+import hearsay.simulations.console.Table;
+import hearsay.simulations.console.statistics.Distribution;
+import hearsay.simulations.console.statistics.Sample;
+import hearsay.simulations.simulator.experiment.runner.SeedResult;
 import hearsay.simulations.simulator.judge.metric.Metric;
 import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.console.Table;
-import hearsay.simulations.simulator.experiment.runner.SeedResult;
-import hearsay.simulations.console.statistics.Distribution;
-import hearsay.simulations.console.statistics.Sample;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

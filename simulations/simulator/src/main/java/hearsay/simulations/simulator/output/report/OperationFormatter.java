@@ -1,8 +1,8 @@
 package hearsay.simulations.simulator.output.report;
 
 import hearsay.node.fault.LoggedCommand;
-import hearsay.simulations.simulator.judge.history.Operation;
 import hearsay.simulations.observer.eventlog.ScenarioClock;
+import hearsay.simulations.simulator.judge.history.Operation;
 import java.util.Locale;
 
 /// Formats an operation as one line: invocation and completion time, client, operation, and the

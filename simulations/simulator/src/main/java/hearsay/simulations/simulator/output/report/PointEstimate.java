@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.output.report;
 
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.metric.Reading;
 import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.simulator.experiment.runner.VariantResults;
 import hearsay.simulations.simulator.judge.limit.Aggregate;
 import hearsay.simulations.simulator.judge.limit.Estimate;
-import hearsay.simulations.simulator.experiment.runner.VariantResults;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.metric.Reading;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

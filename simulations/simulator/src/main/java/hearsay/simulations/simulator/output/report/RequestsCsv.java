@@ -1,7 +1,7 @@
 package hearsay.simulations.simulator.output.report;
 
-import hearsay.simulations.simulator.judge.history.Request;
 import hearsay.simulations.observer.eventlog.ScenarioClock;
+import hearsay.simulations.simulator.judge.history.Request;
 import hearsay.simulations.simulator.judge.shard.ServiceHistory;
 import java.io.IOException;
 import java.io.Writer;

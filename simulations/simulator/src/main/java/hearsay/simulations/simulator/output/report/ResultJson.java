@@ -1,23 +1,23 @@
 package hearsay.simulations.simulator.output.report;
 
+import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
+import hearsay.simulations.observer.timeline.Span;
 import hearsay.simulations.simulator.answer.StateText;
 import hearsay.simulations.simulator.answer.Verdict;
+import hearsay.simulations.simulator.experiment.runner.SeedResult;
+import hearsay.simulations.simulator.experiment.runner.VariantResults;
 import hearsay.simulations.simulator.judge.invariant.InvariantResult;
+import hearsay.simulations.simulator.judge.limit.Readings;
 import hearsay.simulations.simulator.judge.metric.Metric;
 import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.simulator.judge.limit.Readings;
 import hearsay.simulations.simulator.judge.metric.Unit;
-import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.observer.eventlog.ScenarioClock;
+import hearsay.simulations.simulator.judge.shard.ServiceHistory;
 import hearsay.simulations.simulator.output.page.StepsData;
-import hearsay.simulations.simulator.experiment.runner.SeedResult;
-import hearsay.simulations.simulator.experiment.runner.VariantResults;
 import hearsay.simulations.simulator.run.MemoryResults;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.simulator.judge.shard.ServiceHistory;
-import hearsay.simulations.observer.timeline.Span;
 import java.util.List;
 import java.util.Map;
 

@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.output.report;
 
+import hearsay.simulations.console.Table;
 import hearsay.simulations.simulator.answer.MetricExplanations;
 import hearsay.simulations.simulator.judge.metric.Metric;
 import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.console.Table;
 import hearsay.simulations.simulator.run.RunResult;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;

@@ -1,10 +1,10 @@
 package hearsay.simulations.simulator.output.report;
 
 import hearsay.simulations.simulator.answer.RunRow;
+import hearsay.simulations.simulator.experiment.runner.VariantResults;
+import hearsay.simulations.simulator.judge.limit.Readings;
 import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.simulator.judge.limit.Readings;
-import hearsay.simulations.simulator.experiment.runner.VariantResults;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;

@@ -1,16 +1,16 @@
 package hearsay.simulations.simulator.output.report;
 
+import hearsay.simulations.console.statistics.Distribution;
 import hearsay.simulations.simulator.answer.ReferenceValue;
+import hearsay.simulations.simulator.experiment.runner.SeedResult;
+import hearsay.simulations.simulator.experiment.runner.VariantResults;
 import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.output.page.ManyRunsData;
 import hearsay.simulations.simulator.output.page.ManyRunsData.Run;
 import hearsay.simulations.simulator.output.page.ManyRunsData.World;
 import hearsay.simulations.simulator.output.page.Question;
 import hearsay.simulations.simulator.output.page.RunData;
-import hearsay.simulations.simulator.experiment.runner.SeedResult;
-import hearsay.simulations.simulator.experiment.runner.VariantResults;
 import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.console.statistics.Distribution;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

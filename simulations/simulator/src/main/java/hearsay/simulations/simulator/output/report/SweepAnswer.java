@@ -1,5 +1,6 @@
 package hearsay.simulations.simulator.output.report;
 
+import hearsay.simulations.faults.text.ByteSizes;
 import hearsay.simulations.simulator.answer.Answer;
 import hearsay.simulations.simulator.answer.Findings;
 import hearsay.simulations.simulator.answer.Harm;
@@ -11,16 +12,15 @@ import hearsay.simulations.simulator.answer.RunRow;
 import hearsay.simulations.simulator.answer.StudyConclusion;
 import hearsay.simulations.simulator.answer.Tone;
 import hearsay.simulations.simulator.answer.Verdict;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.simulator.judge.metric.Unit;
+import hearsay.simulations.simulator.experiment.runner.Candidate;
+import hearsay.simulations.simulator.experiment.runner.Results;
 import hearsay.simulations.simulator.judge.limit.Limit;
 import hearsay.simulations.simulator.judge.limit.Share;
 import hearsay.simulations.simulator.judge.measure.MemoryMetrics;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.metric.Reading;
+import hearsay.simulations.simulator.judge.metric.Unit;
 import hearsay.simulations.simulator.output.page.Question;
-import hearsay.simulations.simulator.experiment.runner.Candidate;
-import hearsay.simulations.simulator.experiment.runner.Results;
-import hearsay.simulations.faults.text.ByteSizes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.output.report;
 
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.faults.fault.Quantities;
-import hearsay.simulations.simulator.judge.measure.MemoryMetrics;
-import hearsay.simulations.simulator.output.page.Question;
 import hearsay.simulations.simulator.experiment.runner.Variant;
 import hearsay.simulations.simulator.experiment.runner.VariantResults;
+import hearsay.simulations.simulator.judge.measure.MemoryMetrics;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.output.page.Question;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;

@@ -1,19 +1,19 @@
 package hearsay.simulations.simulator.output.report;
 
+import hearsay.simulations.console.JsonObject;
+import hearsay.simulations.console.Table;
 import hearsay.simulations.simulator.answer.Answer;
 import hearsay.simulations.simulator.answer.LimitResult;
 import hearsay.simulations.simulator.answer.Verdict;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.console.Table;
+import hearsay.simulations.simulator.experiment.runner.Results;
+import hearsay.simulations.simulator.experiment.runner.Variant;
+import hearsay.simulations.simulator.experiment.runner.VariantResults;
 import hearsay.simulations.simulator.judge.limit.Limit;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.output.page.AnswerData;
 import hearsay.simulations.simulator.output.page.PageData;
 import hearsay.simulations.simulator.output.page.Question;
 import hearsay.simulations.simulator.output.page.RunData;
-import hearsay.simulations.simulator.experiment.runner.Results;
-import hearsay.simulations.simulator.experiment.runner.Variant;
-import hearsay.simulations.simulator.experiment.runner.VariantResults;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.output.report;
 
-import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.observer.eventlog.EventLogFormatter;
 import hearsay.simulations.observer.eventlog.Excerpt;
 import hearsay.simulations.observer.eventlog.ScenarioClock;
+import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.run.RunResult;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package hearsay.simulations.simulator.output.report;
 
-import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.console.Table;
 import hearsay.simulations.simulator.experiment.runner.SeedResult;
+import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,8 +3,8 @@ package hearsay.simulations.simulator.run.data;
 import static hearsay.simulations.simulator.run.data.Pipeline.bytesOf;
 
 import hearsay.client.connection.Reply;
-import hearsay.simulations.simulator.run.data.Dataset.Kind;
 import hearsay.simulations.faults.testbed.ScenarioTestbed;
+import hearsay.simulations.simulator.run.data.Dataset.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

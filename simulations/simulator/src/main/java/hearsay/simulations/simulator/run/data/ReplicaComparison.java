@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.run.data;
 
+import hearsay.simulations.faults.testbed.ScenarioTestbed;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
 import hearsay.simulations.simulator.judge.invariant.CheckResults;
 import hearsay.simulations.simulator.judge.invariant.Invariant;
 import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.judge.invariant.Invariants;
 import hearsay.simulations.simulator.run.data.Dataset.Kind;
-import hearsay.simulations.observer.eventlog.ScenarioClock;
-import hearsay.simulations.faults.testbed.ScenarioTestbed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

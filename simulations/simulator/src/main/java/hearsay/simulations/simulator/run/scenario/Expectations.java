@@ -2,9 +2,9 @@ package hearsay.simulations.simulator.run.scenario;
 
 import hearsay.simulations.faults.fault.ScheduledFault;
 import hearsay.simulations.faults.fault.When;
-import hearsay.simulations.simulator.judge.limit.Criteria;
 import hearsay.simulations.observer.status.Observation;
 import hearsay.simulations.observer.status.Observer;
+import hearsay.simulations.simulator.judge.limit.Criteria;
 import hearsay.simulations.simulator.run.step.Step;
 import hearsay.simulations.simulator.world.HeartbeatMode;
 import hearsay.simulations.simulator.world.WorldPlan;

@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.run.scenario;
 
-import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
 import hearsay.simulations.faults.fault.Quantities;
-import hearsay.simulations.simulator.world.memory.MemoryModel;
 import hearsay.simulations.faults.text.ByteSizes;
 import hearsay.simulations.simulator.world.DataPlan;
 import hearsay.simulations.simulator.world.WorldPlan;
+import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
+import hearsay.simulations.simulator.world.memory.MemoryModel;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

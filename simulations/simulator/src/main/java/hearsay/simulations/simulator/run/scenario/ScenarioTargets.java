@@ -1,8 +1,8 @@
 package hearsay.simulations.simulator.run.scenario;
 
-import hearsay.simulations.observer.protocol.FieldType;
 import hearsay.simulations.faults.syntax.FaultKeywords;
 import hearsay.simulations.faults.syntax.ScenarioSection;
+import hearsay.simulations.observer.protocol.FieldType;
 import hearsay.simulations.simulator.world.Original;
 import java.util.List;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package hearsay.simulations.simulator.run.scenario;
 
-import hearsay.simulations.simulator.world.kubernetes.KubernetesPlan;
-import hearsay.simulations.simulator.world.network.DnsPlan;
 import hearsay.simulations.simulator.world.ManagedPlan;
 import hearsay.simulations.simulator.world.SentinelPlan;
 import hearsay.simulations.simulator.world.WorldPlan;
+import hearsay.simulations.simulator.world.kubernetes.KubernetesPlan;
+import hearsay.simulations.simulator.world.network.DnsPlan;
 import java.time.Duration;
 
 /// The time that a healthy world may need to recover after its faults have healed.

@@ -1,15 +1,15 @@
 package hearsay.simulations.simulator.run.scenario;
 
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.world.doubt.Doubt;
 import hearsay.simulations.faults.fault.ScheduledFault;
 import hearsay.simulations.faults.fault.TargetSelector;
 import hearsay.simulations.faults.fault.When;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.simulator.judge.limit.Criteria;
 import hearsay.simulations.simulator.judge.limit.Limit;
-import hearsay.simulations.syntax.InvalidScenarioException;
-import hearsay.simulations.faults.syntax.ScenarioSection;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.world.ObservedNode;
+import hearsay.simulations.simulator.world.doubt.Doubt;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,10 +2,10 @@ package hearsay.simulations.simulator.run.step;
 
 import hearsay.client.connection.Reply;
 import hearsay.simulations.faults.nemesis.FaultScheduler;
+import hearsay.simulations.faults.text.CommandRedactor;
 import hearsay.simulations.observer.protocol.Participants;
 import hearsay.simulations.simulator.run.step.StepReport.Result;
 import hearsay.simulations.simulator.run.step.StepReport.Status;
-import hearsay.simulations.faults.text.CommandRedactor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.run.step;
 
+import hearsay.simulations.faults.fault.Topology;
+import hearsay.simulations.faults.testbed.ScenarioTestbed;
 import hearsay.simulations.observer.eventlog.NodeNames;
 import hearsay.simulations.observer.eventlog.ScenarioClock;
-import hearsay.simulations.faults.fault.Topology;
 import hearsay.simulations.observer.protocol.Occurrence;
 import hearsay.simulations.observer.protocol.Participants;
 import hearsay.simulations.syntax.InvalidScenarioException.Problem;
-import hearsay.simulations.faults.testbed.ScenarioTestbed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.run.step;
 
+import hearsay.simulations.observer.eventlog.ScenarioClock;
+import hearsay.simulations.observer.protocol.Occurrence;
 import hearsay.simulations.simulator.judge.invariant.CheckResults;
 import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.judge.invariant.Invariants;
 import hearsay.simulations.simulator.world.doubt.Doubt;
-import hearsay.simulations.observer.eventlog.ScenarioClock;
-import hearsay.simulations.observer.protocol.Occurrence;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.run.step;
 
+import hearsay.simulations.faults.testbed.Operator;
 import hearsay.simulations.observer.protocol.Occurrence;
 import hearsay.simulations.observer.protocol.ViewQuery;
 import hearsay.simulations.simulator.run.step.StepReport.Status;
-import hearsay.simulations.faults.testbed.Operator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.run.syntax;
-import hearsay.simulations.simulator.run.scenario.ScenarioTargets;
 
-import hearsay.simulations.simulator.world.doubt.Doubt;
-import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
 import hearsay.simulations.faults.syntax.ScenarioSection;
+import hearsay.simulations.simulator.run.scenario.ScenarioTargets;
 import hearsay.simulations.simulator.world.Location;
 import hearsay.simulations.simulator.world.ObservedNode;
 import hearsay.simulations.simulator.world.Original;
+import hearsay.simulations.simulator.world.doubt.Doubt;
+import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

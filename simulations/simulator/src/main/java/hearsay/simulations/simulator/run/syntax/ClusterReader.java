@@ -1,8 +1,8 @@
 package hearsay.simulations.simulator.run.syntax;
-import hearsay.simulations.simulator.run.scenario.ScenarioTargets;
 
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.faults.fault.Topology;
+import hearsay.simulations.simulator.run.scenario.ScenarioTargets;
 import hearsay.simulations.simulator.world.Location;
 import hearsay.simulations.simulator.world.ObservedNode;
 import hearsay.simulations.simulator.world.Original;

@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.run.syntax;
-import hearsay.simulations.simulator.run.scenario.CommandLogPlan;
 
 import com.typesafe.config.ConfigUtil;
 import hearsay.node.fault.CommandFilter;
 import hearsay.node.fault.CommandLog;
-import hearsay.simulations.simulator.judge.invariant.Invariants;
 import hearsay.simulations.faults.fault.ClientFaultSyntax;
 import hearsay.simulations.faults.syntax.ScenarioSection;
+import hearsay.simulations.simulator.judge.invariant.Invariants;
+import hearsay.simulations.simulator.run.scenario.CommandLogPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,15 +1,15 @@
 package hearsay.simulations.simulator.run.syntax;
-import hearsay.simulations.simulator.run.scenario.ScenarioTargets;
 
-import hearsay.simulations.simulator.world.doubt.Doubt;
-import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
 import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.faults.syntax.ScenarioSection;
+import hearsay.simulations.simulator.run.scenario.ScenarioTargets;
 import hearsay.simulations.simulator.world.DataInputs;
 import hearsay.simulations.simulator.world.DataKey;
 import hearsay.simulations.simulator.world.DataPlan;
 import hearsay.simulations.simulator.world.Origin;
 import hearsay.simulations.simulator.world.ReportedData;
+import hearsay.simulations.simulator.world.doubt.Doubt;
+import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.run.syntax;
 
 import hearsay.simulations.faults.fault.Quantities;
-import hearsay.simulations.simulator.world.memory.DataShape;
-import hearsay.simulations.simulator.world.memory.MemoryPlan;
 import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.simulator.world.DataPlan;
 import hearsay.simulations.simulator.world.DataRates;
 import hearsay.simulations.simulator.world.WorldPlan;
+import hearsay.simulations.simulator.world.memory.DataShape;
+import hearsay.simulations.simulator.world.memory.MemoryPlan;
 import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.OptionalDouble;

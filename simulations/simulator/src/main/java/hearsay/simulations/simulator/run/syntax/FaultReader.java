@@ -1,6 +1,4 @@
 package hearsay.simulations.simulator.run.syntax;
-import hearsay.simulations.simulator.run.scenario.TargetSelectorValidator;
-import hearsay.simulations.simulator.run.scenario.EachTarget;
 
 import hearsay.simulations.faults.fault.ClientFaultSyntax;
 import hearsay.simulations.faults.fault.Fault;
@@ -14,6 +12,8 @@ import hearsay.simulations.faults.syntax.FaultFormatter;
 import hearsay.simulations.faults.syntax.FaultKeywords;
 import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.faults.testbed.RuntimeKind;
+import hearsay.simulations.simulator.run.scenario.EachTarget;
+import hearsay.simulations.simulator.run.scenario.TargetSelectorValidator;
 import hearsay.simulations.simulator.world.HeartbeatMode;
 import hearsay.simulations.simulator.world.ManagedPlan;
 import hearsay.simulations.simulator.world.WorldPlan;

@@ -2,10 +2,10 @@ package hearsay.simulations.simulator.run.syntax;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
-import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
-import hearsay.simulations.simulator.world.doubt.Doubt.Level;
 import hearsay.simulations.simulator.judge.limit.Bound;
 import hearsay.simulations.simulator.judge.limit.LimitSyntax;
+import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
+import hearsay.simulations.simulator.world.doubt.Doubt.Level;
 import java.util.stream.Stream;
 
 /// Upgrades a saved scenario to format 5, so that its limits keep their meaning.

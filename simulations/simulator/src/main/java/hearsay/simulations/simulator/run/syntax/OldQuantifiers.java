@@ -1,5 +1,4 @@
 package hearsay.simulations.simulator.run.syntax;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
@@ -8,6 +7,7 @@ import hearsay.simulations.faults.fault.ScheduledFault;
 import hearsay.simulations.faults.fault.TargetSelector;
 import hearsay.simulations.faults.fault.TargetSelector.Role;
 import hearsay.simulations.faults.fault.When;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.run.step.NodeFilter;
 import hearsay.simulations.simulator.run.step.OccurrencePattern;
 import hearsay.simulations.simulator.run.step.Step;

@@ -1,9 +1,11 @@
 package hearsay.simulations.simulator.run.syntax;
 
-import hearsay.simulations.observer.eventlog.EventNames;
 import hearsay.simulations.faults.fault.MessageType;
 import hearsay.simulations.faults.fault.TargetSelector;
 import hearsay.simulations.faults.fault.Topology;
+import hearsay.simulations.faults.syntax.ScenarioSection;
+import hearsay.simulations.faults.syntax.SpellingSuggester;
+import hearsay.simulations.observer.eventlog.EventNames;
 import hearsay.simulations.observer.protocol.FieldType;
 import hearsay.simulations.observer.protocol.Participants;
 import hearsay.simulations.observer.protocol.ProtocolEvents;
@@ -13,8 +15,6 @@ import hearsay.simulations.observer.status.Observer;
 import hearsay.simulations.simulator.run.step.FieldCondition;
 import hearsay.simulations.simulator.run.step.NodeFilter;
 import hearsay.simulations.simulator.run.step.OccurrencePattern;
-import hearsay.simulations.faults.syntax.ScenarioSection;
-import hearsay.simulations.faults.syntax.SpellingSuggester;
 import hearsay.simulations.simulator.world.WorldPlan;
 import java.util.ArrayList;
 import java.util.List;

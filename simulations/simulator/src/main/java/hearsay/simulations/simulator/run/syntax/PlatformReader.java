@@ -1,15 +1,15 @@
 package hearsay.simulations.simulator.run.syntax;
 
 import hearsay.simulations.faults.fault.Quantities;
+import hearsay.simulations.faults.syntax.ScenarioSection;
+import hearsay.simulations.simulator.world.DataPlan;
+import hearsay.simulations.simulator.world.Platform;
+import hearsay.simulations.simulator.world.WorldPlan;
 import hearsay.simulations.simulator.world.kubernetes.DisruptionBudget;
 import hearsay.simulations.simulator.world.kubernetes.KubernetesPlan;
 import hearsay.simulations.simulator.world.kubernetes.PreStop;
 import hearsay.simulations.simulator.world.kubernetes.Probe;
 import hearsay.simulations.simulator.world.network.DnsPlan;
-import hearsay.simulations.faults.syntax.ScenarioSection;
-import hearsay.simulations.simulator.world.DataPlan;
-import hearsay.simulations.simulator.world.Platform;
-import hearsay.simulations.simulator.world.WorldPlan;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;

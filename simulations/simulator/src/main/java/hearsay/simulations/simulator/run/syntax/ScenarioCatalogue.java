@@ -1,14 +1,14 @@
 package hearsay.simulations.simulator.run.syntax;
-import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.simulator.run.scenario.BuiltInSources;
 
 import static hearsay.simulations.simulator.run.scenario.BuiltInSources.DIRECTORY;
 import static hearsay.simulations.simulator.run.scenario.BuiltInSources.SUFFIX;
 
-import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.faults.syntax.SpellingSuggester;
 import hearsay.simulations.faults.text.InputException;
 import hearsay.simulations.faults.text.TextFileReader;
+import hearsay.simulations.simulator.run.scenario.BuiltInSources;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,5 +1,4 @@
 package hearsay.simulations.simulator.run.syntax;
-import hearsay.simulations.simulator.run.scenario.Schedule;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -9,6 +8,7 @@ import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import hearsay.simulations.faults.syntax.ScenarioErrors;
+import hearsay.simulations.simulator.run.scenario.Schedule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

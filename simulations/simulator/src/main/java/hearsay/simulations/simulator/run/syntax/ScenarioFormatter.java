@@ -1,13 +1,13 @@
 package hearsay.simulations.simulator.run.syntax;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import com.typesafe.config.ConfigUtil;
-import hearsay.simulations.simulator.judge.invariant.Invariants;
 import hearsay.simulations.faults.fault.Quantities;
-import hearsay.simulations.simulator.run.step.StepFormatter;
 import hearsay.simulations.faults.syntax.FaultFormatter;
 import hearsay.simulations.faults.syntax.ScenarioSection;
+import hearsay.simulations.simulator.judge.invariant.Invariants;
 import hearsay.simulations.simulator.load.workload.Workload;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.step.StepFormatter;
 import hearsay.simulations.simulator.world.Layout;
 import hearsay.simulations.simulator.world.Location;
 import hearsay.simulations.simulator.world.ManagedPlan;

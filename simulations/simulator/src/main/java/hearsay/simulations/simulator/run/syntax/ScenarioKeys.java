@@ -1,8 +1,8 @@
 package hearsay.simulations.simulator.run.syntax;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;

@@ -1,19 +1,19 @@
 package hearsay.simulations.simulator.run.syntax;
-import hearsay.simulations.simulator.run.scenario.EachTarget;
 
 import hearsay.node.config.ConfigTokenizer;
-import hearsay.simulations.simulator.run.data.FixtureWriter;
 import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.faults.fault.Quantities;
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.observer.protocol.FieldType;
 import hearsay.simulations.observer.protocol.ProtocolEvents;
+import hearsay.simulations.simulator.run.data.FixtureWriter;
+import hearsay.simulations.simulator.run.scenario.EachTarget;
 import hearsay.simulations.simulator.run.step.FieldCondition;
 import hearsay.simulations.simulator.run.step.KnownFailure;
 import hearsay.simulations.simulator.run.step.NodeFilter;
 import hearsay.simulations.simulator.run.step.OccurrencePattern;
 import hearsay.simulations.simulator.run.step.ReleaseRanges;
 import hearsay.simulations.simulator.run.step.Step;
-import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.simulator.world.WorldPlan;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.run.syntax;
 
 import hearsay.gossip.version.Difference;
-import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
 import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.simulator.world.DataPlan;
 import hearsay.simulations.simulator.world.DataRates;
 import hearsay.simulations.simulator.world.FullSyncTime;
 import hearsay.simulations.simulator.world.WorldPlan;
+import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

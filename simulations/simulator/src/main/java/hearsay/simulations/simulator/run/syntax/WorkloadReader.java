@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.run.syntax;
 
 import hearsay.simulations.faults.fault.Quantities;
-import hearsay.simulations.simulator.load.pattern.Demonstrations;
 import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.faults.syntax.SpellingSuggester;
+import hearsay.simulations.simulator.load.pattern.Demonstrations;
 import hearsay.simulations.simulator.load.workload.KeyDistribution;
 import hearsay.simulations.simulator.load.workload.RateChange;
 import hearsay.simulations.simulator.load.workload.Workload;

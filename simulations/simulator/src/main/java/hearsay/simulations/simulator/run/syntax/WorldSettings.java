@@ -1,5 +1,4 @@
 package hearsay.simulations.simulator.run.syntax;
-import hearsay.simulations.simulator.run.scenario.Schedule;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigList;
@@ -10,6 +9,7 @@ import com.typesafe.config.ConfigValueFactory;
 import hearsay.gossip.rules.RuleName;
 import hearsay.node.config.Directives;
 import hearsay.node.config.StockConfig;
+import hearsay.simulations.simulator.run.scenario.Schedule;
 import hearsay.simulations.simulator.world.Origin;
 import hearsay.simulations.simulator.world.RulesPlan;
 import java.util.ArrayList;

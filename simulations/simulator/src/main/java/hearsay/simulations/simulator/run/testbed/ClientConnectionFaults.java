@@ -2,12 +2,12 @@ package hearsay.simulations.simulator.run.testbed;
 
 import hearsay.node.fault.ClientFaultRule;
 import hearsay.node.fault.ClientFaults;
-import hearsay.simulations.observer.eventlog.EventLogEntry;
-import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.faults.fault.ClientFaultSyntax;
 import hearsay.simulations.faults.testbed.Effect;
 import hearsay.simulations.faults.testbed.Fact;
 import hearsay.simulations.faults.testbed.Target;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.simulator.world.World;
 import java.util.LinkedHashMap;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.run.testbed;
 
-import hearsay.simulations.simulator.world.network.NetworkRoute;
 import hearsay.simulations.faults.testbed.Cut;
 import hearsay.simulations.simulator.world.ManagedService;
 import hearsay.simulations.simulator.world.World;
+import hearsay.simulations.simulator.world.network.NetworkRoute;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

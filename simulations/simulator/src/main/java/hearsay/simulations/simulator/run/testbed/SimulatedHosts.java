@@ -1,7 +1,6 @@
 package hearsay.simulations.simulator.run.testbed;
 
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.simulator.world.disk.DiskSpeed;
 import hearsay.simulations.faults.fault.Latency;
 import hearsay.simulations.faults.fault.LatencySampler;
 import hearsay.simulations.faults.syntax.FileLine;
@@ -12,6 +11,7 @@ import hearsay.simulations.faults.testbed.Processes;
 import hearsay.simulations.simulator.world.DataPlan;
 import hearsay.simulations.simulator.world.Host;
 import hearsay.simulations.simulator.world.World;
+import hearsay.simulations.simulator.world.disk.DiskSpeed;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,6 @@
 package hearsay.simulations.simulator.run.testbed;
 
 import hearsay.simulations.faults.fault.Fault;
-import hearsay.simulations.simulator.world.network.ActiveNetworkFault;
-import hearsay.simulations.simulator.world.network.NetworkRoute;
-import hearsay.simulations.simulator.world.network.TrafficCount.Kind;
 import hearsay.simulations.faults.testbed.Cut;
 import hearsay.simulations.faults.testbed.Effect;
 import hearsay.simulations.faults.testbed.LinkCondition;
@@ -12,6 +9,9 @@ import hearsay.simulations.faults.testbed.NoHits;
 import hearsay.simulations.faults.testbed.Route;
 import hearsay.simulations.faults.testbed.Target;
 import hearsay.simulations.simulator.world.World;
+import hearsay.simulations.simulator.world.network.ActiveNetworkFault;
+import hearsay.simulations.simulator.world.network.NetworkRoute;
+import hearsay.simulations.simulator.world.network.TrafficCount.Kind;
 import java.util.List;
 
 /// Applies network faults to the machines of a simulated world.

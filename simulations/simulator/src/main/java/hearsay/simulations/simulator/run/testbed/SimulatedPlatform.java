@@ -2,7 +2,6 @@ package hearsay.simulations.simulator.run.testbed;
 
 import hearsay.gossip.migration.MigrationState;
 import hearsay.node.version.ServerVersion;
-import hearsay.simulations.observer.eventlog.PlatformEvents;
 import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.faults.fault.Replacement;
 import hearsay.simulations.faults.testbed.Effect;
@@ -11,6 +10,7 @@ import hearsay.simulations.faults.testbed.FaultEvent;
 import hearsay.simulations.faults.testbed.OperationState;
 import hearsay.simulations.faults.testbed.ScenarioTestbed;
 import hearsay.simulations.faults.testbed.Testbed;
+import hearsay.simulations.observer.eventlog.PlatformEvents;
 import hearsay.simulations.simulator.world.World;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,9 +1,6 @@
 package hearsay.simulations.simulator.run.testbed;
 
 import hearsay.node.fault.ClientFaultRule;
-import hearsay.simulations.simulator.world.binary.LogVocabulary;
-import hearsay.simulations.observer.eventlog.EventNames;
-import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.faults.fault.MessageType;
 import hearsay.simulations.faults.fault.Topology;
 import hearsay.simulations.faults.nemesis.FaultScheduler;
@@ -18,9 +15,12 @@ import hearsay.simulations.faults.testbed.Roles;
 import hearsay.simulations.faults.testbed.RuntimeKind;
 import hearsay.simulations.faults.testbed.ScenarioTestbed;
 import hearsay.simulations.faults.testbed.Target;
+import hearsay.simulations.observer.eventlog.EventNames;
+import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.simulator.world.Host;
 import hearsay.simulations.simulator.world.Platform;
 import hearsay.simulations.simulator.world.World;
+import hearsay.simulations.simulator.world.binary.LogVocabulary;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.world.binary;
 
+import hearsay.simulations.faults.syntax.ScenarioSection;
 import hearsay.simulations.observer.eventlog.EventNames;
 import hearsay.simulations.observer.serverlog.ClusterLogParser;
 import hearsay.simulations.observer.serverlog.SentinelLine;
 import hearsay.simulations.observer.serverlog.SentinelLogParser;
 import hearsay.simulations.observer.serverlog.ServerEvent;
-import hearsay.simulations.faults.syntax.ScenarioSection;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

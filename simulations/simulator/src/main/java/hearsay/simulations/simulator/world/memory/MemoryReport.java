@@ -1,8 +1,8 @@
 package hearsay.simulations.simulator.world.memory;
 
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.observer.eventlog.ScenarioClock;
 import hearsay.simulations.faults.syntax.ScenarioSection;
+import hearsay.simulations.observer.eventlog.ScenarioClock;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;

@@ -3,10 +3,10 @@ package hearsay.simulations.simulator.world.preload;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import hearsay.simulations.faults.text.Durations;
 import hearsay.simulations.simulator.world.binary.ServerException;
 import hearsay.simulations.simulator.world.binary.ServerProcess;
 import hearsay.simulations.simulator.world.binary.Workspace;
-import hearsay.simulations.faults.text.Durations;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,9 +3,9 @@ package hearsay.simulations.simulator.command.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.helpers.Browser;
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.output.page.RunData;
 import hearsay.simulations.simulator.output.report.CommandLineBuilder;
-import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import hearsay.tiers.ComputeOnly;

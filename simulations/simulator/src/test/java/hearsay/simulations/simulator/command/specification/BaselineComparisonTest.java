@@ -2,9 +2,9 @@ package hearsay.simulations.simulator.command.specification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.simulator.world.binary.ServerException;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.run.QuickScenario;
+import hearsay.simulations.simulator.world.binary.ServerException;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

@@ -3,11 +3,11 @@ package hearsay.simulations.simulator.experiment.branch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.simulations.faults.fault.Quantities;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.observer.eventlog.EventLogEntry;
-import hearsay.simulations.faults.fault.Quantities;
-import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.run.QuickScenario;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.scenario.Scenario;

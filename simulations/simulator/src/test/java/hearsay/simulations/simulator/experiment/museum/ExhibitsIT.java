@@ -6,12 +6,12 @@ import static hearsay.simulations.simulator.experiment.museum.ExhibitsTest.short
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.simulator.answer.Outcome;
-import hearsay.simulations.simulator.judge.invariant.InvariantResult;
-import hearsay.simulations.simulator.judge.limit.Judgement;
 import hearsay.simulations.simulator.experiment.runner.ExhibitResults;
 import hearsay.simulations.simulator.experiment.runner.Experiment;
 import hearsay.simulations.simulator.experiment.runner.SeedRange;
 import hearsay.simulations.simulator.experiment.runner.Variant;
+import hearsay.simulations.simulator.judge.invariant.InvariantResult;
+import hearsay.simulations.simulator.judge.limit.Judgement;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Soak;
 import java.io.IOException;

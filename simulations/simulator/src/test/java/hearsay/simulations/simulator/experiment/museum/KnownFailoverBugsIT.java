@@ -3,10 +3,10 @@ package hearsay.simulations.simulator.experiment.museum;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.gossip.member.Member;
-import hearsay.simulations.simulator.judge.invariant.InvariantResult;
-import hearsay.simulations.simulator.judge.metric.Metric;
 import hearsay.simulations.observer.eventlog.EventNames;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.judge.invariant.InvariantResult;
+import hearsay.simulations.simulator.judge.metric.Metric;
 import hearsay.simulations.simulator.run.QuickScenario;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.world.Host;

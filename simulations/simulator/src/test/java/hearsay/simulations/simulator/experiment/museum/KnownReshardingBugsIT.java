@@ -3,15 +3,15 @@ package hearsay.simulations.simulator.experiment.museum;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.gossip.member.Member;
-import hearsay.simulations.simulator.judge.invariant.InvariantResult;
-import hearsay.simulations.simulator.world.network.NetworkRoute;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import hearsay.simulations.simulator.world.Host;
 import hearsay.simulations.simulator.world.SimulatedCli;
 import hearsay.simulations.simulator.world.World;
 import hearsay.simulations.simulator.world.WorldPlan;
+import hearsay.simulations.simulator.world.network.NetworkRoute;
 import hearsay.tiers.ComputeOnly;
 import java.time.Duration;
 import java.util.List;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.simulator.answer.Answer;
 import hearsay.simulations.simulator.answer.Outcome;
-import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.experiment.runner.VariantResults;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.syntax.ScenarioFile;
+import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.TreeMap;

@@ -1,13 +1,13 @@
 package hearsay.simulations.simulator.judge.history;
-import hearsay.simulations.simulator.judge.invariant.InvariantFixture;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.invariant.AcknowledgedWrites;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.gossip.eventlog.ClusterLogEvent;
-import hearsay.simulations.simulator.judge.history.OperationOutcome.Ok;
 import hearsay.simulations.observer.eventlog.WorldEvent;
+import hearsay.simulations.simulator.judge.history.OperationOutcome.Ok;
+import hearsay.simulations.simulator.judge.invariant.AcknowledgedWrites;
+import hearsay.simulations.simulator.judge.invariant.InvariantFixture;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import org.junit.jupiter.api.Test;
 
 /// These histories have no lineage, like those of real servers.

@@ -3,11 +3,11 @@ package hearsay.simulations.simulator.judge.invariant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.node.port.Log;
+import hearsay.simulations.faults.testbed.Fact;
 import hearsay.simulations.observer.eventlog.EntryContent;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.LogLine;
 import hearsay.simulations.observer.eventlog.WorldEvent;
-import hearsay.simulations.faults.testbed.Fact;
 import org.junit.jupiter.api.Test;
 
 class AtomicFileReplacementTest {

@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.history.OperationOutcome;
-import hearsay.simulations.simulator.judge.history.Operation;
-import hearsay.simulations.simulator.judge.history.ClientCall;
 
 import hearsay.client.connection.Reply;
 import hearsay.gossip.eventlog.ClusterLogEvent;
-import hearsay.simulations.simulator.judge.history.OperationOutcome.Ok;
 import hearsay.simulations.observer.eventlog.WorldEvent;
+import hearsay.simulations.simulator.judge.history.ClientCall;
+import hearsay.simulations.simulator.judge.history.Operation;
+import hearsay.simulations.simulator.judge.history.OperationOutcome;
+import hearsay.simulations.simulator.judge.history.OperationOutcome.Ok;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;

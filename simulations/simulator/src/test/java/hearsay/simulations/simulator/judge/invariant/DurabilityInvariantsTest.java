@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.history.OperationOutcome;
-import hearsay.simulations.simulator.judge.history.ClientCall;
 
-import hearsay.simulations.simulator.judge.history.RedisReply.Number;
-import hearsay.simulations.simulator.judge.history.RedisReply.Numbers;
 import hearsay.simulations.observer.eventlog.WorldEvent;
 import hearsay.simulations.observer.status.Durability;
 import hearsay.simulations.observer.status.Durability.PersistenceMode;
+import hearsay.simulations.simulator.judge.history.ClientCall;
+import hearsay.simulations.simulator.judge.history.OperationOutcome;
+import hearsay.simulations.simulator.judge.history.RedisReply.Number;
+import hearsay.simulations.simulator.judge.history.RedisReply.Numbers;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

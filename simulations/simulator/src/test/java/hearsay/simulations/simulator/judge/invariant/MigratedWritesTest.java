@@ -1,10 +1,10 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.metric.MetricId;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.gossip.routing.HashSlot;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.run.QuickScenario;
 import hearsay.simulations.simulator.run.RunResult;
 import java.util.TreeMap;

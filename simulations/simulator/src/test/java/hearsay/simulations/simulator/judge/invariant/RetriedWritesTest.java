@@ -1,12 +1,12 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.history.Operation;
-import hearsay.simulations.simulator.judge.history.History;
-import hearsay.simulations.simulator.judge.history.ClientCall;
 
 import static hearsay.simulations.simulator.judge.history.OperationOutcome.PENDING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.gossip.eventlog.ClusterLogEvent;
+import hearsay.simulations.simulator.judge.history.ClientCall;
+import hearsay.simulations.simulator.judge.history.History;
+import hearsay.simulations.simulator.judge.history.Operation;
 import hearsay.simulations.simulator.judge.history.OperationOutcome.Ok;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;

@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.judge.invariant;
-import hearsay.simulations.simulator.judge.history.History;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import hearsay.simulations.simulator.judge.history.History;
 import hearsay.simulations.simulator.world.World;
 import hearsay.simulations.simulator.world.WorldPlan;
 import java.time.Duration;

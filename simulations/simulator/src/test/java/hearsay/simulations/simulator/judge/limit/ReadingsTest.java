@@ -1,14 +1,14 @@
 package hearsay.simulations.simulator.judge.limit;
-import hearsay.simulations.simulator.judge.invariant.StandardMetrics;
-import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.simulator.judge.metric.MetricId;
-import hearsay.simulations.simulator.judge.metric.Metric;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import hearsay.simulations.simulator.experiment.runner.SealedTypesModule;
+import hearsay.simulations.simulator.judge.invariant.StandardMetrics;
+import hearsay.simulations.simulator.judge.metric.Metric;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.judge.metric.Reading;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;

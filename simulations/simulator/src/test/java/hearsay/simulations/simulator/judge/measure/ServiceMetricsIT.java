@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.metric.Reading;
-import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.judge.shard.LossCause;
 import hearsay.simulations.simulator.run.QuickScenario;
 import hearsay.simulations.simulator.run.Races;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.simulator.judge.shard.LossCause;
 import hearsay.tiers.ComputeOnly;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

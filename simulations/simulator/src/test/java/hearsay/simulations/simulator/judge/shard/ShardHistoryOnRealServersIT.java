@@ -2,12 +2,12 @@ package hearsay.simulations.simulator.judge.shard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.simulator.command.sim.ServerOption;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.run.QuickScenario;
-import hearsay.simulations.simulator.run.syntax.RealServers;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.simulator.command.sim.ServerOption;
+import hearsay.simulations.simulator.run.syntax.RealServers;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import hearsay.tiers.Soak;

@@ -3,8 +3,8 @@ package hearsay.simulations.simulator.load.pattern;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.simulator.answer.OutcomeReport;
-import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import hearsay.tiers.ComputeOnly;

@@ -2,8 +2,8 @@ package hearsay.simulations.simulator.output.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.simulator.experiment.branch.Branch;
 import hearsay.simulations.helpers.Browser;
+import hearsay.simulations.simulator.experiment.branch.Branch;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.run.QuickScenario;
 import hearsay.simulations.simulator.run.scenario.Scenario;

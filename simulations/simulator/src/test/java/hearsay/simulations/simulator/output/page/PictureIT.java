@@ -2,13 +2,13 @@ package hearsay.simulations.simulator.output.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.helpers.Browser;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.traffic.MessageContent.Kind;
+import hearsay.simulations.observer.traffic.RecordedMessage;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.run.QuickScenario;
 import hearsay.simulations.simulator.run.RunResult;
-import hearsay.simulations.observer.traffic.MessageContent.Kind;
-import hearsay.simulations.observer.traffic.RecordedMessage;
 import hearsay.tiers.ComputeOnly;
 import java.io.IOException;
 import java.net.URI;

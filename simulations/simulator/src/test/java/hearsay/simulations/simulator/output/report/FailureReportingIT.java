@@ -2,11 +2,11 @@ package hearsay.simulations.simulator.output.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.simulator.judge.history.KeyLifetime;
 import hearsay.simulations.observer.eventlog.WorldEvent;
-import hearsay.simulations.simulator.output.page.RunData;
 import hearsay.simulations.simulator.experiment.rerun.AdviceFixture;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.judge.history.KeyLifetime;
+import hearsay.simulations.simulator.output.page.RunData;
 import hearsay.simulations.simulator.run.QuickScenario;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;

@@ -3,9 +3,9 @@ package hearsay.simulations.simulator.output.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import hearsay.simulations.simulator.judge.metric.Metric;
 import hearsay.simulations.simulator.experiment.runner.SeedRange;
 import hearsay.simulations.simulator.experiment.runner.SeedResult;
+import hearsay.simulations.simulator.judge.metric.Metric;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package hearsay.simulations.simulator.run.ask;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.simulator.world.preload.PreloadedProgram;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.run.syntax.RealServers;
+import hearsay.simulations.simulator.world.preload.PreloadedProgram;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import java.time.Duration;

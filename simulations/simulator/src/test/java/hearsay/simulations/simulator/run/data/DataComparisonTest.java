@@ -3,13 +3,13 @@ package hearsay.simulations.simulator.run.data;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.judge.invariant.Invariants;
-import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.run.QuickScenario;
 import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.simulator.run.syntax.ScenarioFormatter;
 import hearsay.simulations.simulator.run.step.StepReport;
+import hearsay.simulations.simulator.run.syntax.ScenarioFormatter;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,9 +1,9 @@
 package hearsay.simulations.simulator.run.scenario;
-import hearsay.simulations.simulator.run.ScenarioFixture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.simulator.answer.Verdict;
+import hearsay.simulations.simulator.run.ScenarioFixture;
 import org.junit.jupiter.api.Test;
 
 class SettleTimeTest {

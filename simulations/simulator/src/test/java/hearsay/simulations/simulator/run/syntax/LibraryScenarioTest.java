@@ -1,8 +1,4 @@
 package hearsay.simulations.simulator.run.syntax;
-import hearsay.simulations.simulator.run.ScenarioFixture;
-import hearsay.simulations.simulator.run.QuickScenario;
-import hearsay.simulations.simulator.run.ScenarioRun;
-import hearsay.simulations.simulator.run.RunPlan;
 
 import static hearsay.simulations.simulator.experiment.rerun.AdviceFixture.advice;
 import static hearsay.simulations.simulator.run.ScenarioFixture.answer;
@@ -12,9 +8,13 @@ import static hearsay.simulations.simulator.run.ScenarioFixture.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.simulator.answer.Answer;
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.history.RedisReply;
+import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.recovery.Recovery;
+import hearsay.simulations.simulator.run.QuickScenario;
+import hearsay.simulations.simulator.run.RunPlan;
+import hearsay.simulations.simulator.run.ScenarioFixture;
+import hearsay.simulations.simulator.run.ScenarioRun;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.LongStream;

@@ -1,13 +1,13 @@
 package hearsay.simulations.simulator.run.syntax;
-import hearsay.simulations.simulator.run.ScenarioFixture;
-import hearsay.simulations.simulator.run.QuickScenario;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.gossip.version.Release;
 import hearsay.node.version.ServerVersion;
+import hearsay.simulations.simulator.run.QuickScenario;
+import hearsay.simulations.simulator.run.ScenarioFixture;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.world.binary.ServerProcess;
 import hearsay.simulations.simulator.world.binary.ServerProgram;
 import hearsay.simulations.syntax.InvalidScenarioException;

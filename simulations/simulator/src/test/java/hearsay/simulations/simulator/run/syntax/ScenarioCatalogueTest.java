@@ -1,6 +1,4 @@
 package hearsay.simulations.simulator.run.syntax;
-import hearsay.simulations.simulator.run.QuickScenario;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -12,6 +10,8 @@ import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.faults.fault.ScheduledFault;
 import hearsay.simulations.faults.fault.TargetSelector;
 import hearsay.simulations.faults.fault.When;
+import hearsay.simulations.simulator.run.QuickScenario;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.time.Duration;
 import java.util.List;

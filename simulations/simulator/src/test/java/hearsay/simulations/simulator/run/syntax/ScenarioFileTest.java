@@ -1,13 +1,13 @@
 package hearsay.simulations.simulator.run.syntax;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import hearsay.simulations.syntax.InvalidScenarioException;
 import hearsay.simulations.faults.text.InputException;
 import hearsay.simulations.faults.text.TextFileReader;
+import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.syntax.InvalidScenarioException;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -1,13 +1,13 @@
 package hearsay.simulations.simulator.run.syntax;
-import hearsay.simulations.simulator.run.ScenarioFixture;
-import hearsay.simulations.simulator.run.QuickScenario;
-import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.simulator.run.RunResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.judge.metric.MetricId;
+import hearsay.simulations.simulator.run.QuickScenario;
+import hearsay.simulations.simulator.run.RunResult;
+import hearsay.simulations.simulator.run.ScenarioFixture;
+import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.world.WorldAge;
 import java.util.DoubleSummaryStatistics;
 import java.util.TreeMap;

@@ -3,8 +3,6 @@ package hearsay.simulations.simulator.run.testbed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.gossip.bus.BusMessage;
-import hearsay.simulations.observer.eventlog.EventLogEntry;
-import hearsay.simulations.observer.eventlog.EventNames;
 import hearsay.simulations.faults.fault.Fault;
 import hearsay.simulations.faults.fault.Fault.Partition.Clients;
 import hearsay.simulations.faults.fault.Fault.Partition.Shape;
@@ -14,6 +12,8 @@ import hearsay.simulations.faults.fault.TargetSelector;
 import hearsay.simulations.faults.fault.TargetSelectorText;
 import hearsay.simulations.faults.fault.When;
 import hearsay.simulations.faults.nemesis.FaultScheduler;
+import hearsay.simulations.observer.eventlog.EventLogEntry;
+import hearsay.simulations.observer.eventlog.EventNames;
 import hearsay.simulations.simulator.world.Host;
 import hearsay.simulations.simulator.world.Layout;
 import hearsay.simulations.simulator.world.World;

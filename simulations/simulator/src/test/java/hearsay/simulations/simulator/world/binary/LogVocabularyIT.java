@@ -3,9 +3,9 @@ package hearsay.simulations.simulator.world.binary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.faults.fault.Topology;
-import hearsay.simulations.simulator.world.preload.PreloadedProgram;
 import hearsay.simulations.observer.protocol.ProtocolEvents;
 import hearsay.simulations.observer.status.Observer;
+import hearsay.simulations.simulator.world.preload.PreloadedProgram;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.ExternalTools;
 import org.junit.jupiter.params.ParameterizedTest;

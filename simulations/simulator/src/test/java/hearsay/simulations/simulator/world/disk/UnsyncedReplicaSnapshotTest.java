@@ -2,8 +2,8 @@ package hearsay.simulations.simulator.world.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.judge.invariant.InvariantResult;
 import hearsay.simulations.simulator.run.QuickScenario;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import java.util.TreeMap;

@@ -2,9 +2,9 @@ package hearsay.simulations.simulator.world.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.simulator.run.QuickScenario;
 import hearsay.simulations.simulator.world.kubernetes.StatefulSetController.Effect;
 import hearsay.simulations.simulator.world.kubernetes.StatefulSetController.Event;
-import hearsay.simulations.simulator.run.QuickScenario;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;

@@ -3,12 +3,12 @@ package hearsay.simulations.simulator.world.preload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.simulations.simulator.world.binary.ServerException;
-import hearsay.simulations.simulator.world.binary.ServerProgram;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.run.QuickScenario;
-import hearsay.simulations.simulator.run.syntax.RealServers;
 import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.RealServers;
+import hearsay.simulations.simulator.world.binary.ServerException;
+import hearsay.simulations.simulator.world.binary.ServerProgram;
 import hearsay.tiers.Eventually;
 import hearsay.tiers.ExternalTools;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package hearsay.simulations.virtual.jvm.net;
 
 import hearsay.node.link.Link;
 import hearsay.node.link.LinkListener;
-import hearsay.simulations.virtual.jvm.thread.Signal;
 import hearsay.simulations.simulator.world.network.TcpLink;
+import hearsay.simulations.virtual.jvm.thread.Signal;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;

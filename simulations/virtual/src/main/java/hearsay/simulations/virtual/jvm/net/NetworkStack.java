@@ -1,10 +1,10 @@
 package hearsay.simulations.virtual.jvm.net;
 
 import hearsay.node.link.Links;
+import hearsay.simulations.simulator.world.World;
+import hearsay.simulations.simulator.world.scheduler.EventQueue;
 import hearsay.simulations.virtual.jvm.thread.ApplicationProcess;
 import hearsay.simulations.virtual.jvm.thread.Scheduler;
-import hearsay.simulations.simulator.world.scheduler.EventQueue;
-import hearsay.simulations.simulator.world.World;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketImpl;

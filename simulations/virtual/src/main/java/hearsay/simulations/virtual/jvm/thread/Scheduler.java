@@ -1,9 +1,9 @@
 package hearsay.simulations.virtual.jvm.thread;
 
 import hearsay.simulations.observer.eventlog.EventLog;
+import hearsay.simulations.simulator.world.scheduler.EventQueue;
 import hearsay.simulations.virtual.jvm.jdk.IdentityHashes;
 import hearsay.simulations.virtual.jvm.jdk.JdkInternals;
-import hearsay.simulations.simulator.world.scheduler.EventQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -1,8 +1,8 @@
 package hearsay.simulations.virtual.jvm.thread;
 
 import hearsay.simulations.observer.eventlog.WorldEvent;
-import hearsay.simulations.virtual.jvm.jdk.Coroutine;
 import hearsay.simulations.simulator.world.scheduler.ScheduledTask;
+import hearsay.simulations.virtual.jvm.jdk.Coroutine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

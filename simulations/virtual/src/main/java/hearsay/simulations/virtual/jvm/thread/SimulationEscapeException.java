@@ -10,7 +10,13 @@ public final class SimulationEscapeException extends IllegalStateException {
     private static final long serialVersionUID = 1;
 
     private static final List<String> RUNTIME_PACKAGES =
-            List.of("java.", "javax.", "jdk.", "sun.", "com.sun.", "hearsay.simulations.virtual.jvm.");
+            List.of(
+                    "java.",
+                    "javax.",
+                    "jdk.",
+                    "sun.",
+                    "com.sun.",
+                    "hearsay.simulations.virtual.jvm.");
 
     private static final List<String> LIBRARY_PACKAGES =
             List.of(

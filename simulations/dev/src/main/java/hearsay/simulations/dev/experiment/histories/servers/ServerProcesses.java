@@ -2,9 +2,9 @@ package hearsay.simulations.dev.experiment.histories.servers;
 
 import hearsay.simulations.dev.experiment.histories.runner.HistoryClient;
 import hearsay.simulations.dev.experiment.histories.runner.TargetProcess;
+import hearsay.simulations.faults.nemesis.NodeControl;
 import hearsay.simulations.launcher.command.ProcessTestbed;
 import hearsay.simulations.launcher.command.TemporaryCluster;
-import hearsay.simulations.faults.nemesis.NodeControl;
 import hearsay.simulations.launcher.process.LaunchedMember;
 import hearsay.simulations.launcher.process.ProcessDirectory;
 import hearsay.simulations.launcher.process.StateFile;
