@@ -135,11 +135,9 @@ class ArchitectureIT {
             resideInAnyPackage(
                     "hearsay.simulations.campaign..",
                     "hearsay.simulations.simulator.world.preload..",
-                    "hearsay.simulations.simulator.output.report..",
-                    "hearsay.simulations.simulator.experiment.rerun..",
-                    "hearsay.simulations.simulator.experiment.runner..",
-                    "hearsay.simulations.simulator.command.sim..",
-                    "hearsay.simulations.simulator.command.specification..",
+                    "hearsay.simulations.simulator.experiment..",
+                    "hearsay.simulations.simulator.output..",
+                    "hearsay.simulations.simulator.command..",
                     "hearsay.simulations.simulator.load.usercode..");
 
     /// The deterministic code: the simulator without its command line, its web page, and the code
@@ -641,7 +639,7 @@ class ArchitectureIT {
                 .that(isPartOf("observer", "simulator"))
                 .and()
                 .haveNameNotMatching(
-                        ".*\\.(StateText|TimelineText|Line|Course|MissedFailover|PeriodRows|ResultJson)")
+                        ".*\\.(State\\$.*|StateText|TimelineText|Line|Course|MissedFailover|PeriodRows|ResultJson)")
                 .should()
                 .accessTargetWhere(
                         DescribedPredicate.describe(

@@ -64,14 +64,14 @@ class DocumentationTest {
     @Test
     void referenced_source_files_exist() throws IOException {
         var missing = new ArrayList<String>();
-List<String> sources = sourcePaths();
+        List<String> sources = sourcePaths();
         for (var page : pages()) {
             var references = SOURCE_REFERENCE.matcher(Files.readString(page));
             while (references.find()) {
                 if (references.group(1).matches(NOT_A_PACKAGE)) continue;
                 var type = references.group(2);
                 String end = "/" + references.group(1) + (type == null ? "" : type + ".java");
-if (sources.stream().noneMatch(path -> path.endsWith(end)))
+                if (sources.stream().noneMatch(path -> path.endsWith(end)))
                     missing.add(root.relativize(page) + ": " + references.group());
             }
         }
@@ -151,14 +151,15 @@ if (sources.stream().noneMatch(path -> path.endsWith(end)))
     }
 
     /// Returns true if the path exists under a module's root package. These packages are named like
-    /// the top-level directories.
-    /// A reference may leave out the packages above its own.
-private static List<String> sourcePaths() throws IOException {
-List<String> paths = new ArrayList<>();
-for (var sources : Checkout.sourceDirectories())
-try (var files = Files.walk(sources)) {
-files.map(file -> file + (Files.isDirectory(file) ? "/" : "")).filter(path -> path.contains("/java/hearsay/")).forEach(paths::add);
-}
-return paths;
-}
+    /// the top-level directories. A reference may leave out the packages above its own.
+    private static List<String> sourcePaths() throws IOException {
+        List<String> paths = new ArrayList<>();
+        for (var sources : Checkout.sourceDirectories())
+            try (var files = Files.walk(sources)) {
+                files.map(file -> file + (Files.isDirectory(file) ? "/" : ""))
+                        .filter(path -> path.contains("/java/hearsay/"))
+                        .forEach(paths::add);
+            }
+        return paths;
+    }
 }

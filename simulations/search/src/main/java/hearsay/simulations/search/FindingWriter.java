@@ -10,7 +10,6 @@ import hearsay.simulations.simulator.output.page.SavedPage;
 import hearsay.simulations.simulator.output.report.OutputDirectory;
 import hearsay.simulations.simulator.output.report.ViolationFormatter;
 import hearsay.simulations.simulator.run.RunPlan;
-import hearsay.simulations.simulator.run.RunProgress;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.ScenarioRun;
 import hearsay.simulations.simulator.run.scenario.Scenario;
@@ -101,7 +100,7 @@ final class FindingWriter {
 
     private static RunResult record(Scenario scenario, long seed) {
         return ScenarioRun.start(
-                RunPlan.of(scenario, seed).recorded(new RunProgress()),
+                RunPlan.of(scenario, seed).recorded(),
                 run -> run.completeOrViolate(RESPONSIVENESS));
     }
 

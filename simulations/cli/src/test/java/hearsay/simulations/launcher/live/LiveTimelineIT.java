@@ -51,10 +51,10 @@ class LiveTimelineIT {
         try (var launched = new TemporaryCluster(new PrintWriter(new StringWriter()))) {
             String shape =
                     isCluster
-                            ? "--cluster-node-timeout=" + NODE_TIMEOUT_MILLIS
+                            ? "--jvms=1 --cluster-node-timeout " + NODE_TIMEOUT_MILLIS
                             : "--sentinels=1 --replicas=1 --down-after=60s --sentinel-port="
                                     + (port + 5);
-            run(launched, "up --port=%s --jvms=1 %s".formatted(port, shape));
+            run(launched, "up --port=%s %s".formatted(port, shape));
             var cluster =
                     new LiveCluster(
                             LaunchedClusterView.of(launched.directory()),

@@ -88,7 +88,8 @@ public record MissedFailover(
                             ": the Sentinels found no replica that they may promote";
                     case NO_REPLICA, UNKNOWN -> "";
                 };
-        return "No replica takes over from %s%s.".formatted(master, obstacle);
+        return "No replica takes over from %s%s%s."
+                .formatted(master, neededOperator ? " by itself" : "", obstacle);
     }
 
     /// Returns a sentence fragment; "" if no remedy is known.

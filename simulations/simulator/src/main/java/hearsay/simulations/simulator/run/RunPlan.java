@@ -35,8 +35,12 @@ public record RunPlan(
 
     /// Records each node's view and, for diagrams, the messages through which nodes reach
     /// decisions. That does not affect the run.
-    public RunPlan recorded(RunProgress reported) {
-        return new RunPlan(scenario, seed, behavior, monitors, reported, true);
+    public RunPlan recorded() {
+        return new RunPlan(scenario, seed, behavior, monitors, progress, true);
+    }
+
+    public RunPlan reportingTo(RunProgress other) {
+        return new RunPlan(scenario, seed, behavior, monitors, other, isRecorded);
     }
 
     /// Returns the plan of a run that only shows how another load or capacity ends.

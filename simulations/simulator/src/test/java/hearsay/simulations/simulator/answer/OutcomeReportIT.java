@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -227,7 +228,8 @@ class OutcomeReportIT {
                         summarizeWithFault(
                                 "{ at = 3s, isolate = 7000, clients = both-sides, for = 5s }"))
                 .anyMatch(sentence ->
-                        sentence.matches("7000 acknowledged .*them after it had been cut off."));
+                        sentence.matches(
+                                "7000 acknowledged .*lost writes after it had been cut off."));
     }
 
     @Test
@@ -239,7 +241,9 @@ class OutcomeReportIT {
                                   { at = 22s, failover = best replica of slot 0, kind = takeover }
                                   { at = 22s, failover = best replica of slot 8000, kind = takeover }]
                                 """))
-                .contains("2 of 3 masters are down", "At an operator's order, a replica takes over")
+                .contains(
+                        "by itself: 2 of 3 masters were down",
+                        "At an operator's order, a replica takes over")
                 .doesNotContain("full-coverage");
     }
 
@@ -475,9 +479,13 @@ class OutcomeReportIT {
     }
 
     private static List<String> describe(List<RunSummary> runs) {
-        return OutcomeReport.findings(
-                        CLUSTER, runs, runs.stream().map(OutcomeReportIT::rowOf).toList())
-                .main();
+        var findings =
+                OutcomeReport.findings(
+                        CLUSTER, runs, runs.stream().map(OutcomeReportIT::rowOf).toList());
+        var losses =
+                findings.details().stream()
+                        .filter(sentence -> sentence.contains("acknowledged writes"));
+        return Stream.concat(findings.main().stream(), losses).toList();
     }
 
     private static RunRow rowOf(RunSummary run) {

@@ -184,7 +184,8 @@ class ScaledLoadTest {
         var progress = new RunProgress();
         assertThat(progress.describe()).isEqualTo("simulating: 0 %");
 
-        SeedRuns.of(RunPlan.of(parse("world.standalone = yes, lasts = 2s"), 1).recorded(progress));
+        SeedRuns.of(
+                RunPlan.of(parse("world.standalone = yes, lasts = 2s"), 1).reportingTo(progress));
 
         assertThat(progress.describe()).isEqualTo("settling and checking");
     }

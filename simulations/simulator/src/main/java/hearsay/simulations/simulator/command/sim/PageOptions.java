@@ -33,6 +33,10 @@ final class PageOptions {
             description = "The port for --watch, on 127.0.0.1 (default: 8379, or a free one).")
     private Optional<Integer> port = Optional.empty();
 
+    boolean showsPage() {
+        return watch || report.isRequested();
+    }
+
     boolean isWatching() {
         return watch;
     }

@@ -33,6 +33,7 @@ import hearsay.simulations.simulator.output.report.CommandLineBuilder;
 import hearsay.simulations.simulator.output.report.OutputDirectory;
 import hearsay.simulations.simulator.output.report.ResultJson;
 import hearsay.simulations.simulator.output.report.ViolationFormatter;
+import hearsay.simulations.simulator.run.RunPlan;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
@@ -391,7 +392,12 @@ public final class SimCommand implements Callable<Integer> {
         long startNanos = System.nanoTime();
         List<RunResult> runs;
         try (var printer = new RunProgressPrinter(errors())) {
-            runs = Experiment.record(List.of(scenario), seedValue, printer.progress());
+            RunPlan plan = RunPlan.of(scenario, seedValue).reportingTo(printer.progress());
+            // Only pages, traces and the diagrams of steps need the messages and views, which cost
+            // a tenth of the time.
+            boolean isDrawn =
+                    pageOptions.showsPage() || outputDirectory != null || scenario.hasSteps();
+            runs = Experiment.runEach(List.of(isDrawn ? plan.recorded() : plan));
         }
         long elapsedNanos = System.nanoTime() - startNanos;
         SecondRuns secondRuns = runAgain(VariantResults.of(runs));

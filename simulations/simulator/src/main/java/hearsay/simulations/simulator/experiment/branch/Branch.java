@@ -6,7 +6,6 @@ import hearsay.simulations.faults.text.Durations;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.run.ResultPair;
 import hearsay.simulations.simulator.run.RunPlan;
-import hearsay.simulations.simulator.run.RunProgress;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.ScenarioRun;
 import hearsay.simulations.simulator.run.scenario.Scenario;
@@ -68,7 +67,7 @@ public record Branch(RunResult original, RunResult changed, Duration at, long ha
         List<Long> hashes = new ArrayList<>();
         RunResult result =
                 SeedRuns.of(
-                        RunPlan.of(scenario, seed).recorded(new RunProgress()),
+                        RunPlan.of(scenario, seed).recorded(),
                         run -> run.setCheckpoint(at, hashes::add));
         return new Checkpointed(
                 result, hashes.isEmpty() ? hashBefore(scenario, seed, at) : hashes.getFirst());

@@ -3,7 +3,6 @@ package hearsay.simulations.simulator.experiment.runner;
 import hearsay.simulations.simulator.run.HeapExhaustedError;
 import hearsay.simulations.simulator.run.MemoryEstimate;
 import hearsay.simulations.simulator.run.RunPlan;
-import hearsay.simulations.simulator.run.RunProgress;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.scenario.Scenario;
 import java.io.IOException;
@@ -68,30 +67,28 @@ public final class Experiment {
     /// judges such a run.
     public static List<RunResult> record(List<Scenario> scenarios, long seed)
             throws IOException, InterruptedException {
-        return record(scenarios, seed, new RunProgress());
+        return runEach(scenarios.stream().map(each -> RunPlan.of(each, seed).recorded()).toList());
     }
 
-    /// @param progress receives that of the first scenario
-    public static List<RunResult> record(List<Scenario> scenarios, long seed, RunProgress progress)
+    /// Makes single runs side by side, and keeps their whole results.
+    public static List<RunResult> runEach(List<RunPlan> plans)
             throws IOException, InterruptedException {
-        SortedMap<Integer, RunResult> recorded = new ConcurrentSkipListMap<>();
+        SortedMap<Integer, RunResult> results = new ConcurrentSkipListMap<>();
         List<Variant> variants = new ArrayList<>();
-        for (Scenario scenario : scenarios) {
+        for (RunPlan plan : plans) {
             int index = variants.size();
-            RunProgress own = index == 0 ? progress : new RunProgress();
             variants.add(
-                    Variant.of(scenario, SeedRange.of(seed, 1))
+                    Variant.of(plan.scenario().written(), SeedRange.of(plan.seed(), 1))
                             .simulatedBy(_ -> {
-                                RunResult run =
-                                        SeedRuns.of(RunPlan.of(scenario, seed).recorded(own));
-                                recorded.put(index, run);
+                                RunResult run = SeedRuns.of(plan);
+                                results.put(index, run);
                                 return SeedResult.of(run);
                             }));
         }
         // The user's classes may keep state in static fields.
-        boolean hasUserCode = !scenarios.getFirst().programs().isEmpty();
+        boolean hasUserCode = !variants.getFirst().scenario().programs().isEmpty();
         new Experiment(variants).threads(hasUserCode ? 1 : WorldPool.CORES).run();
-        return List.copyOf(recorded.values());
+        return List.copyOf(results.values());
     }
 
     /// Makes it enough that one variant meets the limits.

@@ -4,7 +4,6 @@ import hearsay.simulations.simulator.judge.recovery.Margin;
 import hearsay.simulations.simulator.judge.recovery.RecoverySummary;
 import hearsay.simulations.simulator.run.RecoveryWatch;
 import hearsay.simulations.simulator.run.RunPlan;
-import hearsay.simulations.simulator.run.RunProgress;
 import hearsay.simulations.simulator.run.RunResult;
 import hearsay.simulations.simulator.run.ScaledScenario;
 import hearsay.simulations.simulator.run.ScenarioRun;
@@ -38,7 +37,7 @@ public record SeedRuns(
 
     /// Makes them with all that a page shows.
     public static RunResult recorded(Scenario scenario, long seed) {
-        return of(RunPlan.of(scenario, seed).recorded(new RunProgress()));
+        return of(RunPlan.of(scenario, seed).recorded());
     }
 
     public static RunResult of(RunPlan plan) {
