@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 /// @param outages shard outages, worst first
 /// @param slowestWriteNanos latency of the slowest write
 /// @param failedOperations the failed requests, by their error
-
 /// @param failoverMillis time until the first failed master was replaced, if it was
 /// @param acknowledgedWrites acknowledged writes that the final state can verify; empty if no
 ///   invariant counted them
@@ -34,7 +33,6 @@ import java.util.stream.Stream;
 /// @param emptyRestarts masters that restarted empty before a replica took over
 /// @param hasEmptiedShard whether a master went on without any of the writes that it had
 ///   acknowledged
-
 /// @param lacksFailover whether a lost master was never replaced
 /// @param evidence the evidence that the run has for its metrics
 /// @param firstUndone the first lost write that the scenario itself has sent, if there is one

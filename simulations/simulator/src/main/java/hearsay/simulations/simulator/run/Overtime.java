@@ -78,7 +78,7 @@ public final class Overtime {
 
     /// Create it when the window has ended.
     ///
-    /// @param entries returns the history so far
+    /// @param timeline returns the history so far
     /// @param hosts the nodes of a simulated world; empty for real processes
     public Overtime(
             Scenario scenario,

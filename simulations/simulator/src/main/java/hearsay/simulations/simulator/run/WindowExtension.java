@@ -39,7 +39,7 @@ public final class WindowExtension {
     /// Under a capacity, the service needs some time after an operation to show that it recovers.
     private long minEndNanos;
 
-    /// @param entries returns the history so far
+    /// @param timeline returns the history so far
     public WindowExtension(Scenario scenario, FaultScheduler faults, Supplier<Timeline> timeline) {
         this.scenario = scenario;
         this.faults = faults;
