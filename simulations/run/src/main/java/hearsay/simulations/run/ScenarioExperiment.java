@@ -236,7 +236,4 @@ public final class ScenarioExperiment {
         return line.toString();
     }
 
-    public static List<RunResult> results(List<RealRunOutcome> outcomes) {
-        return outcomes.stream().map(RealRunOutcome::result).toList();
-    }
 }

@@ -16,7 +16,4 @@ public enum CellVerdict {
         return this == TRADE_OFF ? "trade-off" : Keywords.of(this).replace('-', ' ');
     }
 
-    public boolean isMeasured() {
-        return this == CORRECT || this == TRADE_OFF || this == WRONG;
-    }
 }

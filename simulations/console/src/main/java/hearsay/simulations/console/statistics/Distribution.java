@@ -17,9 +17,6 @@ public final class Distribution {
         points.add(new Point(value, seed));
     }
 
-    public boolean isEmpty() {
-        return points.isEmpty();
-    }
 
     /// @throws IllegalArgumentException if there are no values
     public Sample sample() {

@@ -77,9 +77,6 @@ public final class ClusterAddressOptions {
         return port.isPresent();
     }
 
-    public String host() {
-        return host;
-    }
 
     /// Returns the locally launched cluster, or empty if a port was specified.
     Optional<LaunchedCluster> launchedCluster() {

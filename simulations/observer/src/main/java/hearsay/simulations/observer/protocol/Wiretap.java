@@ -210,9 +210,6 @@ public final class Wiretap {
             this.isOutbound = isOutbound;
         }
 
-        public boolean isOutbound() {
-            return isOutbound;
-        }
 
         /// Returns whether a sender may transmit at once, without decoding anything.
         public boolean canBeBypassed() {

@@ -1,4 +1,7 @@
 package hearsay.simulations.run.realtime;
+import hearsay.simulations.observer.timeline.Timeline;
+import hearsay.simulations.observer.timeline.State;
+import hearsay.simulations.observer.timeline.Span;
 
 import hearsay.simulations.observer.eventlog.EventLogEntry;
 import hearsay.simulations.observer.eventlog.EventNames;
@@ -24,32 +27,15 @@ public final class ElectionCooldown {
     public static void await(RunResult previous) throws InterruptedException {
         long cooldownNanos =
                 COOLDOWN_TIMEOUTS * previous.scenario().world().nodeTimeout().toNanos();
-        OptionalLong latest = lastRememberedElectionNanos(previous.eventLog().entries());
+        OptionalLong latest = lastRememberedElectionNanos(previous.service().whole());
         if (latest.isPresent())
             TimeUnit.NANOSECONDS.sleep(latest.getAsLong() + cooldownNanos - previous.nanos());
     }
 
     /// Returns the time of the last election won by a node that is now a replica. Only such nodes
     /// are affected by the cooldown.
-    private static OptionalLong lastRememberedElectionNanos(List<EventLogEntry> entries) {
-        Map<String, Long> electedAt = new TreeMap<>();
-        Map<String, Long> demotedWinners = new TreeMap<>();
-        for (EventLogEntry entry : entries) {
-            String node = entry.source();
-            switch (entry.type()) {
-                case EventNames.ELECTED -> electedAt.put(node, entry.nanos());
-                case WorldEvent.CRASH, WorldEvent.RESTART -> {
-                    electedAt.remove(node);
-                    demotedWinners.remove(node);
-                }
-                case WorldEvent.BECOMES_REPLICA -> {
-                    Long electedNanos = electedAt.get(node);
-                    if (electedNanos != null) demotedWinners.put(node, electedNanos);
-                }
-                case WorldEvent.BECOMES_MASTER -> demotedWinners.remove(node);
-                default -> {}
-            }
-        }
-        return demotedWinners.values().stream().mapToLong(Long::longValue).max();
+    private static OptionalLong lastRememberedElectionNanos(Timeline timeline) {
+return timeline.all(State.Elected.class).stream().filter(win -> timeline.isAt(Span.OPEN, win.subject(), State.Replica.class))
+.filter(win -> timeline.startedNanos(Span.OPEN, win.subject()) <= win.fromNanos()).mapToLong(Span::fromNanos).max();
     }
 }

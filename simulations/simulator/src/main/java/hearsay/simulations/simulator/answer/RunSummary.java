@@ -75,10 +75,6 @@ public record RunSummary(
         suggestions = List.copyOf(suggestions);
     }
 
-    /// Whether the run went wrong in a way that its invariants may allow.
-    public boolean hasProblems() {
-        return verdict.hasAllowedFailure();
-    }
 
     public Readings readings(List<Metric> metrics) {
         return new Readings(metrics, evidence, this::readUnreported);

@@ -22,14 +22,6 @@ public record ObservedNode(
         boolean isRunning,
         NodeOverrides overrides) {
 
-    public ObservedNode(
-            NodeId id,
-            @Nullable NodeId master,
-            SlotSet slots,
-            long configEpoch,
-            boolean isRunning) {
-        this(id, master, slots, configEpoch, isRunning, NodeOverrides.NONE);
-    }
 
     public boolean isMaster() {
         return master == null;

@@ -33,10 +33,6 @@ public final class GroupControl {
         return backend.events.replaceNodeIds(group.describeState());
     }
 
-    /// Returns whether all running nodes agree on the roles and every replica is in sync.
-    public boolean isHealthy() {
-        return group.isHealthy();
-    }
 
     /// Waits until a condition holds, testing it after every event.
     ///
@@ -75,13 +71,6 @@ public final class GroupControl {
         backend.events.recentCommands().ignoreClients();
     }
 
-    /// Sends a command on a new connection, so that commands which block or change the connection's
-    /// state affect no other call. Client faults do not apply to it.
-    ///
-    /// @throws IllegalStateException if the node does not reply
-    public Reply call(int port, String... args) {
-        return callAfter(List.of(), port, args);
-    }
 
     /// Like [#call], after commands that prepare the connection, such as SELECT and ASKING.
     public Reply callAfter(List<List<String>> preamble, int port, String... args) {

@@ -98,7 +98,4 @@ final class PodSpec {
         return "{" + "bca".charAt(shard) + "}";
     }
 
-    static int firstSlotOf(int shard) {
-        return Math.round(shard * 16_384f / SHARD_COUNT);
-    }
 }

@@ -49,11 +49,6 @@ public final class InventoryReader {
 
     private InventoryReader() {}
 
-    /// @param file a path, or `-` for standard input
-    public static Inventory readFile(String file, Optional<Path> places) {
-        Optional<PlacesFile> placesFile = places.map(PlacesFile::read);
-        return read(readText(file), sourceName(file), placesFile);
-    }
 
     public static String readText(String file) {
         return file.equals("-")

@@ -259,10 +259,6 @@ public final class History {
         return issuedCalls.contains(call);
     }
 
-    /// Returns the index of an operation's key in [#keys].
-    public int keyIndex(int i) {
-        return operations.keys().idAt(i);
-    }
 
     public int client(int i) {
         return operations.client(i);
@@ -276,9 +272,6 @@ public final class History {
         return operations.invokedNanos(i);
     }
 
-    public long completedNanos(int i) {
-        return operations.completedNanos(i);
-    }
 
     /// Returns an operation's reply, or null if it is not known to have succeeded.
     public @Nullable RedisReply reply(int i) {

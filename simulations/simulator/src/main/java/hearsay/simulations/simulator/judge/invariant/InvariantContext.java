@@ -44,23 +44,6 @@ public record InvariantContext(
         nodes = List.copyOf(nodes);
     }
 
-    /// Creates a view of a world without Sentinels and without a boot.
-    public InvariantContext(
-            LongSupplier timer,
-            List<? extends InspectedNode> nodes,
-            long nodeTimeoutNanos,
-            long maxDataAgeNanos,
-            long convergenceTimeoutNanos) {
-        this(
-                timer,
-                ScenarioClock.ZERO,
-                nodes,
-                nodeTimeoutNanos,
-                maxDataAgeNanos,
-                convergenceTimeoutNanos,
-                SentinelPlan.NONE,
-                () -> "");
-    }
 
     public static InvariantContext of(World world, long convergenceTimeoutNanos) {
         return of(world, convergenceTimeoutNanos, List.of());
