@@ -35,7 +35,10 @@ class UsageErrorsTest {
                 "review --port 1 --cacert x"
             })
     void usage_error_exits_with_2(String command) {
-        var result = CliResult.run((command + " --dir " + directory).split(" ", -1));
+        var arguments =
+                Stream.concat(Stream.of(command.split(" ", -1)), Stream.of("--dir=" + directory));
+
+        var result = CliResult.run(arguments.toArray(String[]::new));
 
         assertThat(result.exitCode()).as(result.output()).isEqualTo(2);
     }
