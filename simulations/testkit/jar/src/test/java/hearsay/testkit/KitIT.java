@@ -38,9 +38,9 @@ class KitIT {
                         "hearsay/gossip/routing",
                         "hearsay/node/resp",
                         "hearsay/rules",
-                        "hearsay/simulations/testkit/hosting",
                         "hearsay/simulations/junit",
-                        "hearsay/simulations/reply");
+                        "hearsay/simulations/reply",
+                        "hearsay/simulations/testkit/hosting");
     }
 
     @Test
