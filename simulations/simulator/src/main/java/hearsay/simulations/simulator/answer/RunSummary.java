@@ -75,7 +75,6 @@ public record RunSummary(
         suggestions = List.copyOf(suggestions);
     }
 
-
     public Readings readings(List<Metric> metrics) {
         return new Readings(metrics, evidence, this::readUnreported);
     }

@@ -22,7 +22,6 @@ public record ObservedNode(
         boolean isRunning,
         NodeOverrides overrides) {
 
-
     public boolean isMaster() {
         return master == null;
     }

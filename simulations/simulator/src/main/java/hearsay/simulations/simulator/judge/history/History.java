@@ -259,7 +259,6 @@ public final class History {
         return issuedCalls.contains(call);
     }
 
-
     public int client(int i) {
         return operations.client(i);
     }
@@ -271,7 +270,6 @@ public final class History {
     public long invokedNanos(int i) {
         return operations.invokedNanos(i);
     }
-
 
     /// Returns an operation's reply, or null if it is not known to have succeeded.
     public @Nullable RedisReply reply(int i) {

@@ -44,7 +44,6 @@ public record InvariantContext(
         nodes = List.copyOf(nodes);
     }
 
-
     public static InvariantContext of(World world, long convergenceTimeoutNanos) {
         return of(world, convergenceTimeoutNanos, List.of());
     }

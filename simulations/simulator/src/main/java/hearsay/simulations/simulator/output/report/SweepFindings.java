@@ -37,7 +37,6 @@ import java.util.stream.IntStream;
 /// The sentences that a reader needs beside the table of a sweep.
 public record SweepFindings(Results results) {
 
-
     /// Returns what went wrong apart from exceeded limits, and why limits are undecided.
     List<String> problems() {
         Map<String, List<String>> labelsByProblem = new LinkedHashMap<>();
