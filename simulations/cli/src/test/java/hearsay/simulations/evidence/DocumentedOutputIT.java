@@ -175,7 +175,7 @@ class DocumentedOutputIT {
                 .contains(
                         "A replica takes over after %s (median; %s at worst"
                                 .formatted(documented.group(1), documented.group(2)),
-                        "Nothing that was acknowledged was lost.");
+                        "no acknowledged write was lost.");
     }
 
     @ParameterizedTest

@@ -87,10 +87,6 @@ record TextAgreement(Answer answer, Findings findings) {
     }
 
     private void checkLosses() {
-        findings.requireEqual(
-                "losses in text and JSON",
-                count(LossRecount.LOST),
-                number("([0-9,]+) of [0-9,]+ acknowledged writes? w\\w+ lost", answer.text()));
         if (answer.text().contains("Nothing that was acknowledged was lost.")
                 || answer.text().contains("no acknowledged write was lost"))
             require(
@@ -104,14 +100,15 @@ record TextAgreement(Answer answer, Findings findings) {
         if (answer.text().contains("has not recovered"))
             require("text invents an endless outage", isEndless);
         checkTime("outage", "[Tt]he longest outage is (?:at least )?" + TIME + "[,.]", false);
-        if (!HEADLINE.matcher(answer.text()).find() && count("outage") >= 500)
+        boolean isPlain = !HEADLINE.matcher(answer.text()).find();
+        if (isPlain && count("outage") >= 500)
             require("headline omits the outage", answer.text().contains("longest outage is "));
         if (!isEndless)
             checkTime(
                     "outage",
                     "(?:(?<!shards )refuses writes|cannot write to the [\\w ]+) for (?:at least )?"
                             + TIME,
-                    count("outage") >= 500);
+                    !isPlain && count("outage") >= 500);
     }
 
     private void checkFailovers() {

@@ -85,10 +85,12 @@ public record Answer(
                         : "%s The worst has seed %s:"
                                 .formatted(
                                         Courses.describeKinds(runs), Courses.worstOf(runs).seed());
+        Headline headline = Headline.of(scenario.world(), verdict, runs, rows, missedGoals);
         return new Answer(
-                Headline.of(scenario.world(), verdict, runs, rows, missedGoals),
+                headline,
                 limits,
-                OutcomeReport.findings(scenario, runs, rows).concludedBy(conclusion),
+                OutcomeReport.findings(scenario, runs, rows, headline.statesService())
+                        .concludedBy(conclusion),
                 verdict,
                 heading,
                 timeline);

@@ -185,6 +185,11 @@ public record Headline(Tone tone, String label, String reason) {
                 .collect(Collectors.joining(", "));
     }
 
+    /// Returns true if this headline of runs has their longest outage and any all-clear.
+    boolean statesService() {
+        return label.isEmpty();
+    }
+
     public Headline plus(String sentence) {
         return new Headline(tone, label, reason + " " + sentence);
     }

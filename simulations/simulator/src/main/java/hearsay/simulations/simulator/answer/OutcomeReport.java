@@ -55,8 +55,16 @@ public final class OutcomeReport {
     private final Scenario scenario;
     private final WorldPlan world;
 
-    private OutcomeReport(Scenario scenario, List<RunSummary> all, List<RunRow> allRows) {
+    /// Whether the headline has the longest outage and the all-clear already.
+    private final boolean isServiceStated;
+
+    private OutcomeReport(
+            Scenario scenario,
+            List<RunSummary> all,
+            List<RunRow> allRows,
+            boolean isServiceStated) {
         this.scenario = scenario;
+        this.isServiceStated = isServiceStated;
         world = scenario.world();
         this.all = all;
         runs = all.stream().filter(run -> !run.verdict().hasGap()).toList();
@@ -69,8 +77,9 @@ public final class OutcomeReport {
     }
 
     /// Describes one or more runs of a scenario with different seeds.
-    public static Findings findings(Scenario scenario, List<RunSummary> runs, List<RunRow> rows) {
-        var report = new OutcomeReport(scenario, List.copyOf(runs), rows);
+    public static Findings findings(
+            Scenario scenario, List<RunSummary> runs, List<RunRow> rows, boolean isServiceStated) {
+        var report = new OutcomeReport(scenario, List.copyOf(runs), rows, isServiceStated);
         return new Findings(
                 report.collect(report::reportServers),
                 report.collect(report::reportClients),
@@ -264,17 +273,18 @@ public final class OutcomeReport {
         String shard = isOneShard ? outages.getFirst().describeShard(world) : "one shard";
         boolean isExplained = outages.stream().noneMatch(outage -> outage.causes().isEmpty());
         boolean hasOneCause = outages.stream().map(Outage::causes).distinct().count() == 1;
+        String effect =
+                isExplained ? shard + " refuses writes" : "clients cannot write to " + shard;
+        String cause = hasOneCause && !hasAlarms() ? outages.getFirst().describeCause() : "";
         addSentence(
-                "%s%s for %s%s."
-                        .formatted(
-                                runCountPrefix(recovered.size()),
-                                isExplained
-                                        ? shard + " refuses writes"
-                                        : "clients cannot write to " + shard,
-                                describeOutages(recovered),
-                                hasOneCause && !hasAlarms()
-                                        ? outages.getFirst().describeCause()
-                                        : ""));
+                isServiceStated && all.size() == 1
+                        ? "During the outage, %s%s.".formatted(effect, cause)
+                        : "%s%s for %s%s."
+                                .formatted(
+                                        runCountPrefix(recovered.size()),
+                                        effect,
+                                        describeOutages(recovered),
+                                        cause));
     }
 
     /// An outage without an upper bound is stated by its certain part.
@@ -421,7 +431,8 @@ public final class OutcomeReport {
         List<RunSummary> lossyRuns =
                 all.stream().filter(run -> lost.applyAsDouble(run) > 0).toList();
         if (lossyRuns.isEmpty()) {
-            if (Harms.worstIn(all).stream().noneMatch(harm -> harm.kind().isLoss())
+            if (!isServiceStated
+                    && Harms.worstIn(all).stream().noneMatch(harm -> harm.kind().isLoss())
                     && runs.stream().anyMatch(run -> run.acknowledgedWrites().orElse(0) > 0)
                     && rows.stream().allMatch(OutcomeReport::hasLostNothing))
                 addSentence("Nothing that was acknowledged was lost.");

@@ -142,7 +142,10 @@ class OutcomeReportIT {
 
         assertThat(
                         OutcomeReport.findings(
-                                        CLUSTER, List.of(run), List.of(run.toRow(List.of(sampled))))
+                                        CLUSTER,
+                                        List.of(run),
+                                        List.of(run.toRow(List.of(sampled))),
+                                        false)
                                 .main())
                 .noneMatch(sentence -> sentence.contains("No request fails"));
     }
@@ -469,7 +472,7 @@ class OutcomeReportIT {
         var outage = Reading.between(5000, 3700, Double.POSITIVE_INFINITY, "the run ended");
         var row = run.toRow(List.of(MetricId.OUTAGE.of(outage)));
 
-        assertThat(OutcomeReport.findings(CLUSTER, List.of(run), List.of(row)).main())
+        assertThat(OutcomeReport.findings(CLUSTER, List.of(run), List.of(row), false).main())
                 .contains("Clients cannot write to the shard of slot 0 for at least 3.7 s.");
     }
 
@@ -481,7 +484,7 @@ class OutcomeReportIT {
     private static List<String> describe(List<RunSummary> runs) {
         var findings =
                 OutcomeReport.findings(
-                        CLUSTER, runs, runs.stream().map(OutcomeReportIT::rowOf).toList());
+                        CLUSTER, runs, runs.stream().map(OutcomeReportIT::rowOf).toList(), false);
         var losses =
                 findings.details().stream()
                         .filter(sentence -> sentence.contains("acknowledged writes"));

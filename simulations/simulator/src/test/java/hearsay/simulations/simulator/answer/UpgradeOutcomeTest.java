@@ -17,7 +17,7 @@ class UpgradeOutcomeTest {
     void upgrade_from_redis_7_2_to_valkey_9_0_completes() {
         assertThat(summarize(Map.of()))
                 .containsSequence("All 6 nodes run valkey-9.0.3 now.")
-                .contains("Nothing that was acknowledged was lost.");
+                .anyMatch(line -> line.endsWith("no acknowledged write was lost."));
     }
 
     @Test

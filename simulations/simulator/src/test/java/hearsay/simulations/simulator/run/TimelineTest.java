@@ -340,6 +340,18 @@ class TimelineTest {
     }
 
     @Test
+    void outage_and_all_clear_of_a_headline_are_not_repeated() {
+        String screen =
+                screenOf(
+                        "world.node-timeout = 1s, lasts = 9s, workloads = [{ kind = counters, rate = 10 }], faults = [{ at = 2s, crash = 7000 }]");
+
+        assertThat(screen)
+                .contains("The longest outage is", "During the outage, the shard of slot 0")
+                .containsOnlyOnce("was lost")
+                .doesNotContain("refuses writes for");
+    }
+
+    @Test
     void outage_has_one_length_and_a_loss_is_stated_once() {
         String screen =
                 screenOf(

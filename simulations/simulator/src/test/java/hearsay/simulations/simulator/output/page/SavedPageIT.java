@@ -81,7 +81,7 @@ class SavedPageIT {
         browser.open(uriWith(""));
         assertThat(browser.text("#answer h1")).isEqualTo("kill-master");
         assertThat(browser.text("#answer .findings"))
-                .contains("refuses writes for", "The timeline");
+                .contains("refuses writes, because", "The timeline");
         assertThat(browser.text("#cluster .now")).contains("7000 killed");
         assertThat(browser.texts("#cluster .node .below")).contains("down");
     }
