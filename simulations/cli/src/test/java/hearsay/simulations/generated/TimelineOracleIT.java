@@ -158,7 +158,8 @@ class TimelineOracleIT {
             for (JSONObject change : changes) {
                 node = change.getString("subject");
                 reply = change.getString("reply");
-                if (reply.isEmpty()) continue;
+                // A slow reply may arrive after the end of the timeline.
+                if (reply.isEmpty() || change.isNull("untilNanos")) continue;
                 nanos = change.getLong("untilNanos");
                 if (mayHaveChangedMeanwhile() || isStarting()) continue;
                 String text = change.getString("text");
