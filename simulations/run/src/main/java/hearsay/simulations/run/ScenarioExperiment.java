@@ -235,5 +235,4 @@ public final class ScenarioExperiment {
                 line.append("; ").append(metric);
         return line.toString();
     }
-
 }

@@ -15,5 +15,4 @@ public enum CellVerdict {
     public String label() {
         return this == TRADE_OFF ? "trade-off" : Keywords.of(this).replace('-', ' ');
     }
-
 }

@@ -17,7 +17,6 @@ public final class Distribution {
         points.add(new Point(value, seed));
     }
 
-
     /// @throws IllegalArgumentException if there are no values
     public Sample sample() {
         return Sample.of(points, Point::value);

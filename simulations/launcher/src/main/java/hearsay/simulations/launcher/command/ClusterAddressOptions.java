@@ -77,7 +77,6 @@ public final class ClusterAddressOptions {
         return port.isPresent();
     }
 
-
     /// Returns the locally launched cluster, or empty if a port was specified.
     Optional<LaunchedCluster> launchedCluster() {
         return port.isPresent() ? Optional.empty() : Optional.of(cluster);

@@ -210,7 +210,6 @@ public final class Wiretap {
             this.isOutbound = isOutbound;
         }
 
-
         /// Returns whether a sender may transmit at once, without decoding anything.
         public boolean canBeBypassed() {
             return !isBlocked && isIdle();

@@ -1,16 +1,10 @@
 package hearsay.simulations.run.realtime;
-import hearsay.simulations.observer.timeline.Timeline;
-import hearsay.simulations.observer.timeline.State;
-import hearsay.simulations.observer.timeline.Span;
 
-import hearsay.simulations.observer.eventlog.EventLogEntry;
-import hearsay.simulations.observer.eventlog.EventNames;
-import hearsay.simulations.observer.eventlog.WorldEvent;
+import hearsay.simulations.observer.timeline.Span;
+import hearsay.simulations.observer.timeline.State;
+import hearsay.simulations.observer.timeline.Timeline;
 import hearsay.simulations.simulator.run.RunResult;
-import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /// Waits between two runs on one cluster until no node remembers winning an election, so that every
@@ -34,8 +28,11 @@ public final class ElectionCooldown {
 
     /// Returns the time of the last election won by a node that is now a replica. Only such nodes
     /// are affected by the cooldown.
-    private static OptionalLong lastRememberedElectionNanos(Timeline timeline) {
-return timeline.all(State.Elected.class).stream().filter(win -> timeline.isAt(Span.OPEN, win.subject(), State.Replica.class))
-.filter(win -> timeline.startedNanos(Span.OPEN, win.subject()) <= win.fromNanos()).mapToLong(Span::fromNanos).max();
+    static OptionalLong lastRememberedElectionNanos(Timeline timeline) {
+        return timeline.all(State.Elected.class).stream()
+                .filter(win -> timeline.isAt(Span.OPEN, win.subject(), State.Replica.class))
+                .filter(win -> timeline.startedNanos(Span.OPEN, win.subject()) <= win.fromNanos())
+                .mapToLong(Span::fromNanos)
+                .max();
     }
 }

@@ -33,7 +33,6 @@ public final class GroupControl {
         return backend.events.replaceNodeIds(group.describeState());
     }
 
-
     /// Waits until a condition holds, testing it after every event.
     ///
     /// @throws TimedOut if it does not hold in time
@@ -70,7 +69,6 @@ public final class GroupControl {
     public void ignoreClientCommands() {
         backend.events.recentCommands().ignoreClients();
     }
-
 
     /// Like [#call], after commands that prepare the connection, such as SELECT and ASKING.
     public Reply callAfter(List<List<String>> preamble, int port, String... args) {

@@ -97,5 +97,4 @@ final class PodSpec {
     static String tagOf(int shard) {
         return "{" + "bca".charAt(shard) + "}";
     }
-
 }

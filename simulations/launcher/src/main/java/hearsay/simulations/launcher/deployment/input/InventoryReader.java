@@ -49,7 +49,6 @@ public final class InventoryReader {
 
     private InventoryReader() {}
 
-
     public static String readText(String file) {
         return file.equals("-")
                 ? TextFileReader.readPasted(System.in, sourceName(file))
