@@ -38,6 +38,7 @@ def test_a_fault_lists_the_commands_that_it_hit(hearsay):
 
 
 SWITCHED_SUITE = """
+import pytest
 
 @pytest.fixture
 def full_disk(hearsay): hearsay.single().inject("full-disk")
