@@ -43,6 +43,12 @@ public final class ConfigTokenizer {
         }
     }
 
+    /// Splits a line of text as redis-cli does in a UTF-8 terminal. Returns null like [#split].
+    public static @Nullable List<byte[]> splitText(String text) {
+        List<String> words = split(ByteStrings.of(text));
+        return words == null ? null : words.stream().map(ByteStrings::toBytes).toList();
+    }
+
     /// Returns the value in double quotes, escaped so that [#split] restores the same bytes.
     public static String quote(String value) {
         StringBuilder quoted = new StringBuilder(value.length() + 2).append('"');

@@ -588,8 +588,9 @@ public sealed interface Fault {
         public Order {
             if (command.isBlank())
                 throw new IllegalArgumentException("the command must not be empty");
-            if (!command.chars().allMatch(c -> c >= ' ' && c < 127))
-                throw new IllegalArgumentException("the command must be one line of ASCII");
+            if (command.chars().anyMatch(c -> Character.isISOControl(c) && c != '\t'))
+                throw new IllegalArgumentException(
+                        "the command must be one line without control characters");
             if (takes.filter(time -> time.compareTo(Duration.ofHours(1)) > 0).isPresent())
                 throw new IllegalArgumentException(
                         "takes must be at most 1h, but was " + Quantities.of(takes.get()));

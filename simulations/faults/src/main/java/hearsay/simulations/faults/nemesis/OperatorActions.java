@@ -19,7 +19,6 @@ import hearsay.simulations.faults.testbed.Operator;
 import hearsay.simulations.faults.testbed.Target;
 import hearsay.simulations.faults.testbed.Testbed;
 import hearsay.simulations.faults.text.CommandRedactor;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -100,10 +99,7 @@ final class OperatorActions {
             Steps steps,
             Consumer<Optional<Reply>> onReply) {
         String line = expand(command, steps);
-        List<byte[]> words =
-                Objects.requireNonNull(ConfigTokenizer.split(line.strip())).stream()
-                        .map(word -> word.getBytes(StandardCharsets.UTF_8))
-                        .toList();
+        List<byte[]> words = Objects.requireNonNull(ConfigTokenizer.splitText(line));
         long sentNanos = steps.nanos();
         session.send(
                 port,

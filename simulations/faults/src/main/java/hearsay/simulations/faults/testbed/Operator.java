@@ -6,7 +6,6 @@ import hearsay.node.config.ConfigTokenizer;
 import hearsay.node.proxy.OldConnections;
 import hearsay.simulations.faults.fault.InvalidFaultException;
 import hearsay.simulations.faults.text.ReplyText;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -67,13 +66,13 @@ public interface Operator {
 
     /// Sends a command as it is typed, on a connection of its own.
     default void sendLine(int port, String line, Consumer<Outcome> onOutcome) {
-        List<String> words = ConfigTokenizer.split(line.strip());
+        List<byte[]> words = ConfigTokenizer.splitText(line);
         if (words == null) throw new InvalidFaultException("command", "expected balanced quotes");
         var session = open();
         try {
             session.send(
                     port,
-                    words.stream().map(word -> word.getBytes(StandardCharsets.UTF_8)).toList(),
+                    words,
                     reply -> onOutcome.accept(Outcome.of(line, reply)),
                     reason -> onOutcome.accept(new Outcome(false, reason)));
         } finally {

@@ -181,7 +181,7 @@ final class SimulatedOperator implements Operator {
                             @Override
                             public void opened(Link link) {
                                 beforeSending.accept(link);
-                                var bytes = (line + "\r\n").getBytes(StandardCharsets.US_ASCII);
+                                var bytes = (line + "\r\n").getBytes(StandardCharsets.UTF_8);
                                 link.write(bytes, 0, bytes.length);
                                 link.flush();
                                 keepAlive((TcpLink) link);
