@@ -42,6 +42,12 @@ public record HttpResponse(int status, String contentType, byte[] content) {
         return json(status, new JsonObject().put("error", reason).toString());
     }
 
+    /// Returns an error for a person who has opened an address, and not for a script.
+    static HttpResponse textError(int status, String reason) {
+        return new HttpResponse(
+                status, "text/plain; charset=utf-8", reason.getBytes(StandardCharsets.UTF_8));
+    }
+
     /// Sends this response. It must not be cached, framed or taken for another content type.
     public void send(HttpExchange exchange) throws IOException {
         exchange.getResponseHeaders().set("Content-Type", contentType);

@@ -86,7 +86,7 @@ public final class PageServer implements AutoCloseable {
                 exchange -> {
                     try (exchange) {
                         String rejection = rejectionReason(exchange, false);
-                        if (rejection != null) HttpResponse.error(403, rejection).send(exchange);
+                        if (rejection != null) error(exchange, 403, rejection).send(exchange);
                         else EventStream.serve(exchange, source);
                     }
                 });
@@ -110,24 +110,33 @@ public final class PageServer implements AutoCloseable {
             throws IOException {
         boolean isMutating = method.equals("POST");
         String rejection = rejectionReason(exchange, isMutating);
-        if (rejection != null) return HttpResponse.error(403, rejection);
+        if (rejection != null) return error(exchange, 403, rejection);
         String path = exchange.getRequestURI().getPath();
         if (exactPath && !path.equals(exchange.getHttpContext().getPath()))
-            return HttpResponse.error(404, "There is nothing at " + path);
+            return error(exchange, 404, "There is nothing at " + path);
         if (!exchange.getRequestMethod().equals(method))
-            return HttpResponse.error(405, path + " requires the method " + method);
+            return error(exchange, 405, path + " requires the method " + method);
         try {
             return handler.handle(new FormData(readForm(exchange, isMutating)));
         } catch (IllegalArgumentException e) {
-            return HttpResponse.error(400, String.valueOf(e.getMessage()));
+            return error(exchange, 400, String.valueOf(e.getMessage()));
         } catch (CommandFailedException e) {
-            return HttpResponse.error(409, e.text());
+            return error(exchange, 409, e.text());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return HttpResponse.error(503, "The server is shutting down.");
+            return error(exchange, 503, "The server is shutting down.");
         } catch (RuntimeException e) {
-            return HttpResponse.error(500, "The server failed: " + e);
+            return error(exchange, 500, "The server failed: " + e);
         }
+    }
+
+    private static HttpResponse error(HttpExchange exchange, int status, String reason) {
+        boolean isNavigation =
+                String.valueOf(exchange.getRequestHeaders().getFirst("Accept"))
+                        .contains("text/html");
+        return isNavigation
+                ? HttpResponse.textError(status, reason)
+                : HttpResponse.error(status, reason);
     }
 
     private @Nullable String rejectionReason(HttpExchange exchange, boolean isMutating) {
