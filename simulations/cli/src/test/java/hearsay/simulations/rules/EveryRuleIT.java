@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -143,6 +144,10 @@ class EveryRuleIT {
                         ScenarioFile.read(
                                 head + text, "test.conf", new TreeMap<>(Map.of("rules", rules))),
                         1),
-                run -> run.hashBefore(end));
+                run -> {
+                    var hash = new AtomicLong();
+                    run.setCheckpoint(end, hash::set);
+                    return run.interrupt(end, (_, _) -> hash.get());
+                });
     }
 }

@@ -18,6 +18,11 @@ public interface ServerStatus {
     /// Returns the number of keys in all databases.
     long keyCount();
 
+    /// Returns when the keys were counted. That is now, unless the status comes from polls.
+    default long keysCountedNanos(long nowNanos) {
+        return nowNanos;
+    }
+
     /// Returns the replication offset.
     long offset();
 

@@ -117,6 +117,13 @@ public record Answer(
         return new Answer(headline, table, more, verdict, timelineHeading, timeline);
     }
 
+    public Answer withoutAdvice() {
+        var fewer =
+                new Findings(
+                        findings.happened(), findings.clients(), List.of(), findings.details());
+        return new Answer(headline, table, fewer, verdict, timelineHeading, timeline);
+    }
+
     /// Returns the doubts that a reader must see, apart from those in the headline and the table.
     public List<String> warnings() {
         var doubts =

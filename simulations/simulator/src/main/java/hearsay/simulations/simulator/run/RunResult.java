@@ -37,6 +37,7 @@ import hearsay.simulations.simulator.world.doubt.Doubt.Level;
 import hearsay.simulations.simulator.world.doubt.Doubts;
 import hearsay.simulations.simulator.world.doubt.Settlement;
 import hearsay.simulations.simulator.world.memory.MemoryReport;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -284,5 +285,10 @@ public record RunResult(
 
     public ShardHistory shards() {
         return service.shards();
+    }
+
+    /// Returns the time from the scenario's start in which requests and faults count.
+    public Duration window() {
+        return Duration.ofNanos(clock().nanos(service.shards().endNanos()));
     }
 }

@@ -108,7 +108,7 @@ public final class ScenarioRun {
 
     private Optional<LoadReport> loadReport = Optional.empty();
     private Traffic traffic = Traffic.unseen();
-    private long checkpointNanos;
+    private long checkpointNanos = Long.MAX_VALUE;
     private long settleStartNanos;
     private long stuckNanos = ShardHistory.OPEN;
     private LongConsumer onCheckpoint = _ -> {};
@@ -275,13 +275,7 @@ public final class ScenarioRun {
         return action.apply(world, testbed);
     }
 
-    /// Runs up to a moment of the window, and returns the hash of everything before it.
-    public long hashBefore(Duration moment) {
-        begin();
-        return hashBefore(clock.toTimer(moment.toNanos()));
-    }
-
-    /// Passes on the [#hashBefore] a moment when the run reaches it. One that ends early does not.
+    /// Passes on the hash of everything before a moment, if the window reaches it.
     public void setCheckpoint(Duration moment, LongConsumer listener) {
         checkpointNanos = clock.toTimer(moment.toNanos());
         onCheckpoint = listener;
@@ -443,11 +437,6 @@ public final class ScenarioRun {
         return !scenario.workloads().isEmpty();
     }
 
-    private long hashBefore(long nanos) {
-        world.runUntil(nanos - 1);
-        return RunResult.hash(world, history);
-    }
-
     private void execute() {
         try {
             runPhases();
@@ -465,8 +454,7 @@ public final class ScenarioRun {
         if (steps == null) {
             hasEndedEarly = runFaults();
         } else {
-            passCheckpoint(checkpointNanos);
-            while (!steps.isOver()) world.runFor(STEP_NANOS);
+            while (!steps.isOver()) runWindowUntil(world.nanos() + STEP_NANOS);
         }
         awaitOperations();
         if (!scenario.settles()) return;
@@ -585,17 +573,20 @@ public final class ScenarioRun {
                                     + (earlyEnd.isPossible()
                                             ? EarlyEnd.POLL_NANOS
                                             : RunProgress.STEP_NANOS));
-            passCheckpoint(next);
-            world.runUntil(next);
+            runWindowUntil(next);
             progress.onTime(next - start, end - start);
             if (earlyEnd.isDue(next - start, this::isHealthy)) return true;
         }
         return false;
     }
 
-    private void passCheckpoint(long untilNanos) {
-        if (world.nanos() < checkpointNanos && checkpointNanos <= untilNanos)
-            onCheckpoint.accept(hashBefore(checkpointNanos));
+    private void runWindowUntil(long nanos) {
+        if (checkpointNanos <= nanos) {
+            world.runUntil(checkpointNanos - 1);
+            onCheckpoint.accept(RunResult.hash(world, history));
+            checkpointNanos = Long.MAX_VALUE;
+        }
+        world.runUntil(nanos);
     }
 
     private boolean isHealthy() {

@@ -3,6 +3,7 @@ package hearsay.simulations.simulator.command.sim;
 import hearsay.simulations.console.CommandOptions;
 import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.simulator.answer.Outcome;
+import hearsay.simulations.simulator.experiment.branch.BranchPoint;
 import hearsay.simulations.simulator.output.report.CommandLineBuilder;
 import hearsay.simulations.simulator.run.ask.CommandConsole;
 import hearsay.simulations.simulator.run.ask.PastConsole;
@@ -78,7 +79,9 @@ final class AskOptions {
                 .ifPresent(fault ->
                         out.println(
                                 "Asking does not change the run. To see what follows from this command: "
-                                        + command.branchCommand(seed, at, List.of(fault))));
+                                        + command.branchCommand(
+                                                seed,
+                                                List.of(new BranchPoint(at, List.of(fault))))));
         JsonReport.putAll(out, result.toJson().members());
         out.flush();
         return (result.route().steps().getLast().reply().isPresent()

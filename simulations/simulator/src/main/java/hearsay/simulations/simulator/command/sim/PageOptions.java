@@ -1,6 +1,7 @@
 package hearsay.simulations.simulator.command.sim;
 
 import hearsay.simulations.console.JsonReport;
+import hearsay.simulations.simulator.experiment.branch.Branch;
 import hearsay.simulations.simulator.experiment.rerun.SecondRuns;
 import hearsay.simulations.simulator.experiment.runner.VariantResults;
 import hearsay.simulations.simulator.output.page.ManyRunsData;
@@ -57,6 +58,15 @@ final class PageOptions {
         }
     }
 
+    /// Writes or serves the page that compares the runs of a branch.
+    void show(Branch branch, CommandLineBuilder command, PrintWriter out) throws IOException {
+        if (report.isRequested()) report.write(ScenarioSite.dataOf(branch, command), out);
+        if (!watch) return;
+        try (var site = new ScenarioSite(branch, command, port)) {
+            serve(site.address(), out);
+        }
+    }
+
     /// Writes or serves the page for many seeds.
     void show(
             VariantResults results,
@@ -73,7 +83,7 @@ final class PageOptions {
             report.write(page, out);
         }
         if (!watch) return;
-        try (var site = new SeedsSite(results.scenario().withoutCriteria(), page, command, port)) {
+        try (var site = new SeedsSite(results, page, command, port)) {
             serve(site.address(), out);
         }
     }

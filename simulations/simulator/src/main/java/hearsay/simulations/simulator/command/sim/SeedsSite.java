@@ -3,12 +3,11 @@ package hearsay.simulations.simulator.command.sim;
 import hearsay.simulations.console.web.FormData;
 import hearsay.simulations.console.web.HttpResponse;
 import hearsay.simulations.console.web.PageServer;
-import hearsay.simulations.simulator.experiment.runner.SeedRuns;
+import hearsay.simulations.simulator.experiment.runner.VariantResults;
 import hearsay.simulations.simulator.output.page.ManyRunsData;
 import hearsay.simulations.simulator.output.page.Page;
 import hearsay.simulations.simulator.output.page.RunData;
 import hearsay.simulations.simulator.output.report.CommandLineBuilder;
-import hearsay.simulations.simulator.run.scenario.Scenario;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.util.HashMap;
@@ -19,19 +18,19 @@ import java.util.Optional;
 /// own address, where the user can inject other faults.
 final class SeedsSite implements AutoCloseable {
 
-    private final Scenario scenario;
+    private final VariantResults results;
     private final CommandLineBuilder command;
     private final PageServer server;
     private final String page;
     private final Map<Long, ScenarioSite> sitesBySeed = new HashMap<>();
 
     SeedsSite(
-            Scenario scenario,
+            VariantResults results,
             ManyRunsData data,
             CommandLineBuilder command,
             Optional<Integer> port)
             throws IOException {
-        this.scenario = scenario;
+        this.results = results;
         this.command = command;
         server = new PageServer(port);
         data.put("token", "\"" + server.token() + "\"");
@@ -50,7 +49,7 @@ final class SeedsSite implements AutoCloseable {
         long seed = Long.parseLong(form.required("seed"));
         ScenarioSite site = sitesBySeed.get(seed);
         if (site == null) {
-            var run = new RunData(SeedRuns.recorded(scenario, seed), command.simCommand(seed));
+            var run = RunData.ofOne(results, seed, command.simCommand(seed));
             site = new ScenarioSite(run, command, Optional.of(0));
             sitesBySeed.put(seed, site);
         }

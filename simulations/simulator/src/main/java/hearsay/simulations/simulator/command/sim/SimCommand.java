@@ -7,7 +7,6 @@ import hearsay.simulations.console.JsonReport;
 import hearsay.simulations.console.OutputPath;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;
-import hearsay.simulations.console.TimeOption;
 import hearsay.simulations.faults.text.Durations;
 import hearsay.simulations.simulator.answer.Outcome;
 import hearsay.simulations.simulator.answer.Verdict;
@@ -25,7 +24,6 @@ import hearsay.simulations.simulator.experiment.runner.Variant;
 import hearsay.simulations.simulator.experiment.runner.VariantResults;
 import hearsay.simulations.simulator.experiment.runner.WorldPool;
 import hearsay.simulations.simulator.judge.invariant.InvariantResult;
-import hearsay.simulations.simulator.output.page.BranchData;
 import hearsay.simulations.simulator.output.page.RunData;
 import hearsay.simulations.simulator.output.report.AnswerText;
 import hearsay.simulations.simulator.output.report.BranchFormatter;
@@ -43,8 +41,6 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -128,21 +124,7 @@ public final class SimCommand implements Callable<Integer> {
             description = "Runs these seeds on all cores; N means 1..N.")
     private @Nullable SeedsOption seeds;
 
-    @Option(
-            names = "--at",
-            paramLabel = "TIME",
-            converter = TimeOption.Moment.class,
-            description =
-                    "A time since the scenario's start, at which to inject --fault or to send --ask.")
-    private @Nullable Duration at;
-
-    @Option(
-            names = "--fault",
-            paramLabel = "FAULT",
-            description =
-                    "The fault to inject at --at, in scenario syntax: \"pause = 7003, for = 5s\";"
-                            + " may be repeated.")
-    private List<String> faults = new ArrayList<>();
+    @Mixin private BranchOptions branching = new BranchOptions();
 
     @Mixin private AskOptions ask = new AskOptions();
     @Mixin private SecondRunOptions secondRunOptions = new SecondRunOptions();
@@ -235,15 +217,22 @@ public final class SimCommand implements Callable<Integer> {
         }
         checkOutputDirectory(/* hasManySeeds= */ false);
         long seedValue = seed == null ? scenario.seed().orElse(1) : parseSeed(seed);
-        if (at != null && ask.isRequested())
-            return ask.run(scenario, seedValue, at, options.commandLineBuilder(scenarioName), spec);
-        return at == null ? runSeed(scenario, seedValue) : runBranch(scenario, seedValue, at);
+        if (ask.isRequested())
+            return ask.run(
+                    scenario,
+                    seedValue,
+                    branching.firstMoment(),
+                    options.commandLineBuilder(scenarioName),
+                    spec);
+        return branching.hasMoment()
+                ? runBranch(scenario, seedValue)
+                : runSeed(scenario, seedValue);
     }
 
     /// A live page, a branch and a saved run are each about one seed.
     private boolean judgesManySeeds(Scenario scenario) {
         return seed == null
-                && at == null
+                && !branching.hasMoment()
                 && saveFile == null
                 && !pageOptions.isWatching()
                 && SeedRange.defaultFor(scenario).count() > 1;
@@ -308,7 +297,7 @@ public final class SimCommand implements Callable<Integer> {
         return ScenarioCatalogue.isKnownBugName(scenarioName)
                 && ScenarioCatalogue.knownBugNames().contains(scenarioName)
                 && !options.settings().containsKey(KnownBug.RULES_PARAMETER)
-                && at == null
+                && !branching.hasMoment()
                 && saveFile == null
                 && !shrink;
     }
@@ -330,14 +319,12 @@ public final class SimCommand implements Callable<Integer> {
     }
 
     private void checkBranch() {
-        ask.check(at != null, spec);
-        if (!ask.isRequested() && (at == null) != faults.isEmpty())
-            throw usageError(
-                    "--at and --fault must be used together: --at 19.5 --fault \"crash = master of slot 0\"");
-        if (seeds != null && (at != null || saveFile != null))
+        ask.check(branching.hasMoment(), spec);
+        branching.check(ask.isRequested(), spec);
+        if (seeds != null && (branching.hasMoment() || saveFile != null))
             throw usageError(
                     "%s needs a single seed: save that scenario with --save, and run the file with --seeds."
-                            .formatted(at != null ? "--at" : "--save"));
+                            .formatted(branching.hasMoment() ? "--at" : "--save"));
         if (saveFile != null && Files.exists(saveFile))
             throw usageError("--save: " + saveFile + " already exists; choose another name.");
         if (saveFile != null && !saveFile.toString().endsWith(".conf"))
@@ -446,9 +433,9 @@ public final class SimCommand implements Callable<Integer> {
 
     /// Compares the scenario with a run of the same seed that has extra faults from a given moment
     /// on.
-    private int runBranch(Scenario scenario, long seedValue, Duration at) throws Exception {
-        Branch branch = Branch.of(scenario, seedValue, at, faults);
-        BranchFormatter.of(branch, faults, showAll)
+    private int runBranch(Scenario scenario, long seedValue) throws Exception {
+        Branch branch = Branch.of(scenario, seedValue, branching.points(spec));
+        BranchFormatter.of(branch, showAll)
                 .evidence(showAll ? "" : ViolationFormatter.formatBriefly(branch.changed()))
                 .origin(
                         "%s, seed %s, on %s"
@@ -465,23 +452,17 @@ public final class SimCommand implements Callable<Integer> {
             new OutputDirectory(outputDirectory.resolve("as-it-is")).write(branch.original());
             writer().println("written to " + outputDirectory);
         }
-        String replayCommand =
-                options.commandLineBuilder(scenarioName).branchCommand(seedValue, at, faults);
+        CommandLineBuilder command = options.commandLineBuilder(scenarioName);
+        String replayCommand = command.branchCommand(seedValue, branch.points());
         if (saveFile == null)
             writer().println("save it: " + replayCommand + " --save what-if.conf");
         else {
             save(branch.scenario(), saveFile);
-            replayCommand =
-                    ProgramName.NAME
-                            + " replay "
-                            + ShellQuoting.quote(saveFile.toString())
-                            + options.classPathSuffix();
+            replayCommand = command.replayFileCommand(saveFile.toString());
         }
         writer().flush();
         int code = finishRun(branch.scenario(), branch.changed(), replayCommand);
-        CommandLineBuilder command = options.commandLineBuilder(scenarioName);
-        RunData page = BranchData.of(branch, faults, command.branchCommand(seedValue, at, faults));
-        pageOptions.show(page, command, writer());
+        pageOptions.show(branch, command, writer());
         return code;
     }
 

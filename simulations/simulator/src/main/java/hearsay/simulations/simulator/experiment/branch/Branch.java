@@ -1,120 +1,85 @@
 package hearsay.simulations.simulator.experiment.branch;
 
 import hearsay.simulations.faults.fault.Quantities;
-import hearsay.simulations.faults.fault.ScheduledFault;
-import hearsay.simulations.faults.text.Durations;
 import hearsay.simulations.simulator.experiment.runner.SeedRuns;
 import hearsay.simulations.simulator.run.ResultPair;
 import hearsay.simulations.simulator.run.RunPlan;
 import hearsay.simulations.simulator.run.RunResult;
-import hearsay.simulations.simulator.run.ScenarioRun;
 import hearsay.simulations.simulator.run.scenario.Scenario;
-import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
-/// A run of a scenario, paired with a run of the same seed that has extra faults from a given
-/// moment on: the branch point.
+/// Two runs of one seed, of which only the second has the faults of the last branch point.
 ///
 /// Both run from the start, each on its own core: a world cannot be copied, but the seed reproduces
 /// it. This is verified: up to the branch point, all node events, client replies and network
 /// deliveries must have the same hash.
 ///
-/// @param at the branch point since the scenario's start
-/// @param hashBefore hash of everything before the branch point, equal in both runs
-public record Branch(RunResult original, RunResult changed, Duration at, long hashBefore) {
+/// Rates and percentiles depend on the length of the window. So if one run ends earlier than the
+/// other, it is made again with the longer window. Steps alone decide when their run ends.
+///
+/// @param base the scenario without the faults of any branch point
+/// @param points in the order in which they were added
+/// @param hashBefore hash of everything before the last branch point, equal in both runs
+public record Branch(
+        Scenario base,
+        List<BranchPoint> points,
+        RunResult original,
+        RunResult changed,
+        long hashBefore) {
 
-    /// The source name used in error messages for faults given as text.
-    private static final String FAULT_SOURCE_NAME = "--fault";
+    /// @param hashBefore empty if the window has ended before the branch point
+    private record Checkpointed(RunResult result, Optional<Long> hashBefore) {}
 
-    /// Runs the original and the branch.
-    ///
-    /// @param faults in scenario syntax, such as `crash = 7003, for = 5s`; times are relative to
-    ///   the branch point, which is also the default
     /// @throws InvalidScenarioException if a fault cannot be parsed, or the scenario is not running
-    ///   at that moment
-    public static Branch of(Scenario scenario, long seed, Duration at, List<String> faults)
+    ///   at its moment
+    public static Branch of(Scenario base, long seed, List<BranchPoint> points)
             throws InterruptedException {
-        Scenario changed = scenario(scenario, seed, at, faults);
+        BranchPoint last = points.getLast();
+        Scenario earlier = base.withSeed(seed);
+        for (BranchPoint point : points.subList(0, points.size() - 1))
+            earlier = point.applyTo(earlier);
+        Scenario without = earlier;
+        Scenario with = last.applyTo(without);
         var runs =
                 ResultPair.of(
-                        () -> runWithCheckpoint(scenario, seed, at),
-                        () -> runWithCheckpoint(changed, seed, at));
-        Checkpointed originalRun = runs.first();
-        return of(originalRun.result(), originalRun.hashBefore(), runs.second(), at);
+                        () -> run(without, seed, last.at()), () -> run(with, seed, last.at()));
+        Duration window =
+                Collections.max(
+                        List.of(runs.first().result.window(), runs.second().result.window()));
+        Checkpointed original = lengthen(runs.first(), window, last.at());
+        Checkpointed changed = lengthen(runs.second(), window, last.at());
+        long hashBefore =
+                original.hashBefore.orElseThrow(() -> last.outside(original.result.window()));
+        if (!changed.hashBefore.equals(original.hashBefore))
+            throw new IllegalStateException(
+                    "the runs differ before their branch point: seed %s, %s"
+                            .formatted(seed, Quantities.of(last.at())));
+        return new Branch(base, List.copyOf(points), original.result, changed.result, hashBefore);
     }
 
-    /// Branches from an existing run, which is repeated only up to the branch point.
-    ///
-    /// @param original a recorded run
-    public static Branch of(RunResult original, Duration at, List<String> faults)
-            throws InterruptedException {
-        Scenario scenario = original.scenario();
-        long seed = original.seed();
-        Scenario changed = scenario(scenario, seed, at, faults);
-        var runs =
-                ResultPair.of(
-                        () -> hashBefore(scenario, seed, at),
-                        () -> runWithCheckpoint(changed, seed, at));
-        return of(original, runs.first(), runs.second(), at);
+    private static Checkpointed lengthen(Checkpointed run, Duration window, Duration at) {
+        Scenario scenario = run.result.scenario();
+        if (run.result.window().equals(window) || scenario.hasSteps()) return run;
+        return run(scenario.withDuration(window).withoutEarlyEnd(), run.result.seed(), at);
     }
 
-    private record Checkpointed(RunResult result, long hashBefore) {}
-
-    private static Checkpointed runWithCheckpoint(Scenario scenario, long seed, Duration at) {
+    private static Checkpointed run(Scenario scenario, long seed, Duration at) {
         List<Long> hashes = new ArrayList<>();
         RunResult result =
                 SeedRuns.of(
                         RunPlan.of(scenario, seed).recorded(),
                         run -> run.setCheckpoint(at, hashes::add));
-        return new Checkpointed(
-                result, hashes.isEmpty() ? hashBefore(scenario, seed, at) : hashes.getFirst());
+        return new Checkpointed(result, hashes.stream().findFirst());
     }
 
-    private static long hashBefore(Scenario scenario, long seed, Duration at) {
-        return ScenarioRun.start(RunPlan.of(scenario, seed), run -> run.hashBefore(at));
-    }
-
-    private static Branch of(
-            RunResult original, long hashBefore, Checkpointed changed, Duration at) {
-        if (hashBefore != changed.hashBefore())
-            throw new IllegalStateException(
-                    "the runs differ before their branch point: seed "
-                            + original.seed()
-                            + ", "
-                            + Quantities.of(at));
-        return new Branch(original, changed.result(), at, hashBefore);
-    }
-
-    /// Builds the branch's scenario without running it. It has the extra faults and the seed.
-    ///
-    /// @throws InvalidScenarioException as for [#of]
-    public static Scenario scenario(
-            Scenario scenario, long seed, Duration at, List<String> faults) {
-        if (at.isNegative() || at.compareTo(scenario.duration()) >= 0)
-            throw new InvalidScenarioException(
-                    List.of(
-                            new InvalidScenarioException.Problem(
-                                    "--at",
-                                    0,
-                                    "%s is not within the scenario; expected a time from 0 s to before its end at %s"
-                                            .formatted(
-                                                    Durations.formatExactSeconds(at),
-                                                    Durations.formatExactSeconds(
-                                                            scenario.duration())))));
-        List<InvalidScenarioException.Problem> errors = new ArrayList<>();
-        List<ScheduledFault> extraFaults = new ArrayList<>();
-        for (String fault : faults) {
-            try {
-                extraFaults.add(ScenarioFile.parseFault(fault, FAULT_SOURCE_NAME, scenario, at));
-            } catch (InvalidScenarioException e) {
-                errors.addAll(e.problems());
-            }
-        }
-        if (!errors.isEmpty()) throw new InvalidScenarioException(errors);
-        return scenario.withExtraFaults(extraFaults).withSeed(seed);
+    /// Returns the branch point at which the two runs part.
+    public BranchPoint point() {
+        return points.getLast();
     }
 
     /// Returns the branch's scenario, including its seed. `ScenarioFormatter.of` turns it into a

@@ -55,7 +55,7 @@ public record Variant(
 
     /// Repeats one of its simulated runs, with all that a page shows.
     public RunResult replay(long seed) {
-        return SeedRuns.recorded(scenario.withoutCriteria(), seed);
+        return SeedRuns.recorded(scenario, seed);
     }
 
     /// Returns the case of an `each` target that it tries; "" if the scenario has none.

@@ -3,8 +3,10 @@ package hearsay.simulations.simulator.judge.belief;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +32,10 @@ public final class BeliefLog {
     public record LagChange(long nanos, String replica, long bytes) {}
 
     /// A node's keys and open slots from the given time on.
-    public record HoldingsChange(long nanos, String node, Holdings holdings) {}
+    ///
+    /// @param sinceNanos the last time at which the previous count of keys was seen. In between,
+    ///   the count is only known roughly
+    public record HoldingsChange(long nanos, String node, Holdings holdings, long sinceNanos) {}
 
     /// Under load, a count of keys changes all the time. It is recorded after this gap, which grows
     /// in a long run.
@@ -50,20 +55,35 @@ public final class BeliefLog {
 
     private final Map<String, HoldingsChange> holdings = new LinkedHashMap<>();
     private final List<HoldingsChange> holdingsChanges = new ArrayList<>();
+    private final Map<String, Long> confirmedNanos = new LinkedHashMap<>();
+
+    /// The nodes whose count of keys has changed since it was last recorded.
+    private final Set<String> delayedNodes = new LinkedHashSet<>();
 
     /// Records a change of the open slots at once, and any other after a gap.
+    public void sampleHoldings(long nanos, String node, Holdings now) {
+        HoldingsChange last = holdings.get(node);
+        long gapNanos = KEY_COUNT_GAP_NANOS * (1 + holdingsChanges.size() / HOLDINGS_PER_GAP);
+        boolean canWait =
+                last != null
+                        && nanos - last.nanos < gapNanos
+                        && last.holdings.keyCount() != now.keyCount()
+                        && last.holdings.openSlots().isEmpty()
+                        && now.openSlots().isEmpty();
+        if (canWait) delayedNodes.add(node);
+        else recordHoldings(nanos, node, now);
+    }
+
+    /// Records any change at once.
     public void recordHoldings(long nanos, String node, Holdings now) {
         HoldingsChange last = holdings.get(node);
-        if (last != null && last.holdings.openSlots().equals(now.openSlots())) {
-            long gapNanos =
-                    now.openSlots().isEmpty()
-                            ? KEY_COUNT_GAP_NANOS * (1 + holdingsChanges.size() / HOLDINGS_PER_GAP)
-                            : 0;
-            if (last.holdings.keyCount() == now.keyCount() || nanos - last.nanos < gapNanos) return;
+        if (delayedNodes.remove(node) || last == null || !last.holdings.equals(now)) {
+            var change =
+                    new HoldingsChange(nanos, node, now, confirmedNanos.getOrDefault(node, nanos));
+            holdings.put(node, change);
+            holdingsChanges.add(change);
         }
-        var change = new HoldingsChange(nanos, node, now);
-        holdings.put(node, change);
-        holdingsChanges.add(change);
+        confirmedNanos.put(node, nanos);
     }
 
     public List<HoldingsChange> holdingsChanges() {

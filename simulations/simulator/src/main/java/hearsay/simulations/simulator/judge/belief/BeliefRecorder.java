@@ -62,16 +62,15 @@ public final class BeliefRecorder {
     /// been closed. A slot of a reshard is open for much less than the usual interval.
     public void watchMigration(String node) {
         Host host = world.host(Integer.parseInt(node));
-        sampleHoldings(host);
-        var _ = world.eventQueue().after(SLOT_NANOS, () -> sampleHoldings(host));
+        recordHoldings(host);
+        var _ = world.eventQueue().after(SLOT_NANOS, () -> recordHoldings(host));
     }
 
-    private void sampleHoldings(Host host) {
+    private void recordHoldings(Host host) {
         var status = host.status();
-        var cluster = status == null ? null : status.cluster();
-        if (status != null && cluster != null)
+        if (status != null && !world.sentinels().contains(host))
             log.recordHoldings(
-                    world.nanos(), host.name(), holdingsOf(cluster.conf(), status.keyCount()));
+                    status.keysCountedNanos(world.nanos()), host.name(), holdingsOf(status));
     }
 
     /// Defers sampling until the current event has finished, because entries are logged in the
@@ -85,7 +84,10 @@ public final class BeliefRecorder {
 
     private void samplePending() {
         boolean view = pending.contains(EventLogEntry.WORLD);
-        for (Host host : world.processes()) if (view || pending.contains(host.name())) sample(host);
+        for (Host host : world.processes()) {
+            if (view || pending.contains(host.name())) sample(host);
+            if (pending.contains(host.name())) recordHoldings(host);
+        }
         pending.clear();
     }
 
@@ -118,16 +120,18 @@ public final class BeliefRecorder {
         if (!host.isUp()) log.recordCondition(now, host.name(), ProcessCondition.DOWN);
         if (status == null) return;
         var cluster = status.cluster();
-        if (cluster != null) sampleMember(now, host, cluster, status.keyCount());
+        if (cluster != null) sampleMember(now, host, cluster);
         else if (world.sentinels().contains(host)) sampleSentinel(now, host, status);
         else sampleServer(now, host, status);
+        if (!world.sentinels().contains(host))
+            log.sampleHoldings(status.keysCountedNanos(now), host.name(), holdingsOf(status));
     }
 
     private static ProcessCondition condition(Host host) {
         return host.isPaused() ? ProcessCondition.PAUSED : ProcessCondition.UP;
     }
 
-    private void sampleMember(long now, Host host, ClusterStatus member, long keyCount) {
+    private void sampleMember(long now, Host host, ClusterStatus member) {
         var view = new TreeMap<String, Belief>();
         NodesConf conf = member.conf();
         for (NodesConf.Entry entry : conf.nodes()) view.put(names.of(entry.id()), belief(entry));
@@ -144,16 +148,17 @@ public final class BeliefRecorder {
                         conf.currentEpoch(),
                         member.isOk()));
         log.recordBeliefs(now, host.name(), view);
-        log.recordHoldings(now, host.name(), holdingsOf(conf, keyCount));
     }
 
-    private Holdings holdingsOf(NodesConf conf, long keyCount) {
+    private Holdings holdingsOf(ServerStatus status) {
+        var cluster = status.cluster();
+        if (cluster == null) return new Holdings(status.keyCount(), List.of());
         Map<Integer, String> migrating = new TreeMap<>();
         Map<Integer, String> importing = new TreeMap<>();
-        for (NodesConf.Entry entry : conf.nodes())
+        for (NodesConf.Entry entry : cluster.conf().nodes())
             for (var open : entry.openSlots())
                 (open.importing() ? importing : migrating).put(open.slot(), names.of(open.peer()));
-        return Holdings.of(keyCount, migrating, importing);
+        return Holdings.of(status.keyCount(), migrating, importing);
     }
 
     private Belief belief(NodesConf.Entry entry) {
@@ -178,7 +183,6 @@ public final class BeliefRecorder {
         String master = isMaster ? "" : Integer.toString(status.masterPort().getAsInt());
         log.recordState(
                 now, host.name(), new NodeState(condition(host), isMaster, master, 0, 0, true));
-        log.recordHoldings(now, host.name(), new Holdings(status.keyCount(), List.of()));
     }
 
     /// Records a Sentinel's view of its masters.

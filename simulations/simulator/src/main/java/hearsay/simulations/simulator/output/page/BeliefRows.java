@@ -94,7 +94,8 @@ final class BeliefRows {
                 time(clock, change.nanos()),
                 nodes.of(change.node()),
                 change.holdings().keyCount(),
-                openSlots.toList());
+                openSlots.toList(),
+                time(clock, change.sinceNanos()));
     }
 
     private JsonObject toJson(Belief belief) {

@@ -4,32 +4,53 @@ import static hearsay.simulations.simulator.output.page.PageData.millis;
 
 import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.simulator.experiment.branch.Branch;
+import hearsay.simulations.simulator.experiment.branch.BranchPoint;
 import hearsay.simulations.simulator.experiment.branch.FaultChoice;
 import hearsay.simulations.simulator.experiment.branch.FaultMenu;
 import hearsay.simulations.simulator.run.syntax.ScenarioFormatter;
 import hearsay.simulations.simulator.world.WorldPlan;
-import java.util.List;
+import java.util.stream.Stream;
 
 /// Page data for two runs that branch from one seed, and for the faults that a reader can inject
 /// next.
 public final class BranchData {
 
+    /// The name under which a page offers the scenario of a branch.
+    public static final String SCENARIO_FILE = "what-if.conf";
+
     private BranchData() {}
 
-    /// Returns the data of the changed run, with the original run embedded for comparison.
+    /// Returns the data of the changed run, with the run before its last branch point embedded for
+    /// comparison.
     ///
-    /// @param faults the faults as the reader chose them
-    /// @param command the command that reproduces the changed run
-    public static RunData of(Branch branch, List<String> faults, String command) {
+    /// @param command reproduces the changed run
+    /// @param replayCommand replays its scenario from the [#SCENARIO_FILE]
+    public static RunData of(Branch branch, String command, String replayCommand) {
         var branchPoint =
-                new JsonObject()
-                        .put("at", millis(branch.at().toNanos()))
+                toJson(branch.point())
+                        .put(
+                                "earlier",
+                                branch.points().stream()
+                                        .limit(branch.points().size() - 1L)
+                                        .map(BranchData::toJson)
+                                        .toList())
                         .put("hash", branch.hashBeforeText())
+                        .put(
+                                "windows",
+                                Stream.of(branch.original(), branch.changed())
+                                        .map(run -> millis(run.window().toNanos()))
+                                        .toList())
                         .put("scenario", ScenarioFormatter.of(branch.scenario()))
-                        .put("faults", faults);
-        return new RunData(branch.changed(), command)
-                .addMember("original", new RunData(branch.original(), command).json())
+                        .put("file", SCENARIO_FILE)
+                        .put("replay", replayCommand);
+        return RunData.ofPair(branch.changed(), branch.original(), command)
                 .addMember("branch", branchPoint.toString());
+    }
+
+    private static JsonObject toJson(BranchPoint point) {
+        return new JsonObject()
+                .put("at", millis(point.at().toNanos()))
+                .put("faults", point.faults());
     }
 
     /// Returns all selectable faults as JSON.

@@ -13,11 +13,12 @@ record Buckets(long fromNanos, long intervalNanos, int count) {
         100, 200, 500, 1000, 2000, 5000, 10_000, 30_000, 60_000
     };
 
-    static Buckets of(long fromNanos, long untilNanos) {
+    /// @param longestUntilNanos the end of the longest run that is to have the same interval
+    static Buckets of(long fromNanos, long untilNanos, long longestUntilNanos) {
         long interval = 0;
         for (int millis : INTERVALS_MILLIS) {
             interval = millis * NANOS_PER_MILLI;
-            if ((untilNanos - fromNanos) / interval < MAX_BUCKETS) break;
+            if ((longestUntilNanos - fromNanos) / interval < MAX_BUCKETS) break;
         }
         return new Buckets(fromNanos, interval, (int) ((untilNanos - fromNanos) / interval) + 1);
     }

@@ -42,8 +42,7 @@ public final class RuleComparisonData {
                                 new JsonObject()
                                         .put("says", bug.description)
                                         .put("address", bug.url));
-        return new RunData(buggy.result, command)
-                .addMember("original", new RunData(fixed.result, command).json())
+        return RunData.ofPair(buggy.result, fixed.result, command)
                 .addMember("branch", branchPoint.toString());
     }
 

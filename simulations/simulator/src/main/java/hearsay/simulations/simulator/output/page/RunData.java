@@ -8,10 +8,12 @@ import hearsay.simulations.observer.eventlog.NodeNames;
 import hearsay.simulations.observer.eventlog.ScenarioClock;
 import hearsay.simulations.observer.traffic.Traffic;
 import hearsay.simulations.simulator.answer.Answer;
+import hearsay.simulations.simulator.answer.Headline;
 import hearsay.simulations.simulator.answer.MetricExplanations;
 import hearsay.simulations.simulator.answer.OutcomeReport;
 import hearsay.simulations.simulator.answer.RunSummary;
 import hearsay.simulations.simulator.answer.Verdict;
+import hearsay.simulations.simulator.experiment.runner.VariantResults;
 import hearsay.simulations.simulator.judge.belief.BeliefLog;
 import hearsay.simulations.simulator.judge.history.LostWrites;
 import hearsay.simulations.simulator.judge.history.Operation;
@@ -40,7 +42,7 @@ import java.util.function.UnaryOperator;
 /// | `events`  | time, node, event name, text, details |
 /// | `arrows`, `beats` | the messages, see [TrafficRows] |
 /// | `periods` | the states of the timeline, see [PeriodRows] |
-/// | `holdings` | time, node, keys, and its open slots, each with their peer and whether it imports them |
+/// | `holdings` | time, node, keys, its open slots, each with their peer and whether it imports them, and the last time at which the previous count was seen |
 /// | `clients` | operation counts and latencies per time bucket |
 /// | `shards`  | done and stuck operations per time bucket; start and end of each outage |
 /// | `workers` | entries recorded by workers that ran their own code, and their pauses |
@@ -58,11 +60,40 @@ public final class RunData implements PageData {
     private final JsonObject extraMembers = new JsonObject();
     private UnaryOperator<Answer> additions = UnaryOperator.identity();
 
+    /// The end of the longest run on the page, which decides the length of the buckets.
+    private long bucketsEndNanos;
+
     /// @param command the command that reproduces the run
     public RunData(RunResult result, String command) {
         this.result = result;
         this.command = command;
         this.pods = PodNames.of(result.scenario().world());
+        bucketsEndNanos = result.nanos();
+    }
+
+    /// Returns the data of a run, with another embedded. Both count their operations in the same
+    /// buckets.
+    static RunData ofPair(RunResult run, RunResult original, String command) {
+        var own = new RunData(run, command);
+        var other = new RunData(original, command);
+        own.bucketsEndNanos = other.bucketsEndNanos = Math.max(run.nanos(), original.nanos());
+        return own.addMember("original", other.json());
+    }
+
+    /// Returns the data of one of many runs. It has their verdict, and no advice, which one run
+    /// cannot give for all.
+    public static RunData ofOne(VariantResults all, long seed, String command) {
+        var run = new RunData(all.variant().replay(seed), command);
+        run.setAdditions(Answer::withoutAdvice);
+        Headline headline = all.answer().headline();
+        var group =
+                new JsonObject()
+                        .put("setting", all.label())
+                        .put("count", all.runs().size())
+                        .put("tone", headline.tone().keyword())
+                        .put("label", headline.label())
+                        .put("reason", run.pods.replacePorts(headline.reason()));
+        return run.addMember("group", group.toString());
     }
 
     /// Adds a member and returns this object.
@@ -143,7 +174,7 @@ public final class RunData implements PageData {
         var events = new EventLogRows(nodes, clock);
         var messages = new TrafficRows(nodes, clock);
         Traffic traffic = result.traffic().orInferredFrom(result.eventLog());
-        Buckets buckets = Buckets.of(startNanos, result.nanos());
+        Buckets buckets = Buckets.of(startNanos, result.nanos(), bucketsEndNanos);
         JsonObject json =
                 new BeliefRows(nodes, clock)
                         .nextRows(result.beliefs())

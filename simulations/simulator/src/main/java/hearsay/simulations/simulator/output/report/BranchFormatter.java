@@ -11,13 +11,16 @@ public final class BranchFormatter {
     private BranchFormatter() {}
 
     /// Returns the answer of the changed run, and how the original one differs.
-    public static AnswerText of(Branch branch, List<String> faults, boolean showAll) {
-        String at = Durations.formatExactSeconds(branch.at());
+    public static AnswerText of(Branch branch, boolean showAll) {
+        String at = Durations.formatExactSeconds(branch.point().at());
         Answer original = Answer.of(branch.original());
         List<String> comparison =
                 List.of(
-                        "Original run, without %s at %s:"
-                                .formatted(String.join(" and ", faults), at),
+                        "%s run, without %s at %s:"
+                                .formatted(
+                                        branch.points().size() == 1 ? "Original" : "Previous",
+                                        String.join(" and ", branch.point().faults()),
+                                        at),
                         (showAll
                                         ? String.join("\n", original.sentences())
                                         : original.headline().text())

@@ -3,9 +3,9 @@ package hearsay.simulations.simulator.output.report;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.faults.fault.Quantities;
+import hearsay.simulations.simulator.experiment.branch.BranchPoint;
 import hearsay.simulations.simulator.judge.limit.Criteria;
 import hearsay.simulations.simulator.world.HeartbeatMode;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -59,13 +59,26 @@ public record CommandLineBuilder(
 
     /// Returns the command that shows a run in the browser. The caller appends the seed.
     public String watchCommandPrefix() {
-        return ProgramName.NAME + " sim " + scenarioArguments() + " --watch --seed ";
+        return ProgramName.NAME
+                + " sim "
+                + scenarioArguments()
+                + criteriaArguments()
+                + " --watch --seed ";
     }
 
-    public String branchCommand(long seed, Duration at, List<String> faults) {
-        var text = new StringBuilder(simCommand(seed)).append(" --at ").append(Quantities.of(at));
-        for (String fault : faults) text.append(" --fault ").append(ShellQuoting.quote(fault));
+    public String branchCommand(long seed, List<BranchPoint> points) {
+        var text = new StringBuilder(simCommand(seed));
+        for (BranchPoint point : points) {
+            text.append(" --at ").append(Quantities.of(point.at()));
+            for (String fault : point.faults())
+                text.append(" --fault ").append(ShellQuoting.quote(fault));
+        }
         return text.toString();
+    }
+
+    /// Returns the command that replays a file in which this scenario was saved.
+    public String replayFileCommand(String file) {
+        return ProgramName.NAME + " replay " + ShellQuoting.quote(file) + classPathArgument();
     }
 
     public String seeds(String range) {
@@ -90,8 +103,10 @@ public record CommandLineBuilder(
         for (String invariant : invariants) text.append(" --invariant ").append(invariant);
         heartbeatMode.ifPresent(mode -> text.append(" --heartbeats ").append(mode));
         for (String server : servers) text.append(" --server ").append(ShellQuoting.quote(server));
-        if (!classPath.isEmpty())
-            text.append(" --class-path ").append(ShellQuoting.quote(classPath));
-        return text.toString();
+        return text + classPathArgument();
+    }
+
+    private String classPathArgument() {
+        return classPath.isEmpty() ? "" : " --class-path " + ShellQuoting.quote(classPath);
     }
 }

@@ -88,8 +88,7 @@ public final class SeedsPage {
     public void embedWorstRuns(ManyRunsData page) {
         int budget = SIZE_BUDGET;
         for (long seed : notableSeeds()) {
-            String run =
-                    new RunData(results.variant().replay(seed), command.simCommand(seed)).json();
+            String run = RunData.ofOne(results, seed, command.simCommand(seed)).json();
             budget -= run.length();
             if (budget < 0) return;
             page.addFullRun(VIRTUAL_WORLD_ID, seed, run);

@@ -215,8 +215,7 @@ public record SweepReport(
                                     each.seed() == run.seed && each.runSummary().isPresent());
             if (budget <= 0 || !hasFinished || !variant.isInVirtualTime()) continue;
             String json =
-                    new RunData(variant.replay(run.seed), commandOf.apply(variant, run.seed))
-                            .json();
+                    RunData.ofOne(run.point, run.seed, commandOf.apply(variant, run.seed)).json();
             budget -= json.length();
             runs.add(new JsonObject.Raw(json));
         }

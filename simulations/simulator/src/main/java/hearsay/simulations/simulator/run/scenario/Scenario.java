@@ -214,6 +214,26 @@ public record Scenario(
                 schedule);
     }
 
+    /// Returns a copy whose runs take its whole duration.
+    public Scenario withoutEarlyEnd() {
+        return new Scenario(
+                name,
+                description,
+                parameters,
+                world,
+                workloads,
+                programs,
+                faults,
+                invariants,
+                duration,
+                settleTime,
+                seed,
+                commandLog,
+                requiredInvariants,
+                expectations,
+                schedule.withoutEarlyEnd());
+    }
+
     /// Returns a copy with additional faults. Existing faults keep their timing and targets.
     public Scenario withExtraFaults(List<ScheduledFault> extraFaults) {
         List<ScheduledFault> combined = new ArrayList<>(faults);

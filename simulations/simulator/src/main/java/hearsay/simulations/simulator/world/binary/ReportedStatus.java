@@ -49,6 +49,7 @@ public final class ReportedStatus implements DetailedStatus {
     private final Map<String, Reply> replies;
     private final boolean hasSuspects;
     private final long askedNanos;
+    private final long keysCountedNanos;
 
     // Most rounds are never looked at, so replies are parsed on demand.
     private @Nullable Map<String, String> replication;
@@ -61,6 +62,10 @@ public final class ReportedStatus implements DetailedStatus {
     ReportedStatus(Map<String, Reply> replies, @Nullable ReportedStatus previous, long askedNanos) {
         this.askedNanos = askedNanos;
         this.replies = replies;
+        keysCountedNanos =
+                previous != null && previous.replies.get(KEYSPACE) == replies.get(KEYSPACE)
+                        ? previous.keysCountedNanos
+                        : askedNanos;
         if (previous != null && previous.replies.get(CLUSTER_NODES) == replies.get(CLUSTER_NODES)) {
             cluster = previous.cluster;
             hasSuspects = previous.hasSuspects;
@@ -118,6 +123,11 @@ public final class ReportedStatus implements DetailedStatus {
     public Map<NodeId, ShardList.Shard> shards() {
         Reply reply = replies.get(SHARDS);
         return reply == null ? Map.of() : ShardList.parse(reply);
+    }
+
+    @Override
+    public long keysCountedNanos(long nowNanos) {
+        return keysCountedNanos;
     }
 
     /// Returns whether the server suspects a node that has not been declared failed.

@@ -97,7 +97,7 @@ class SeedsPageIT {
     @Test
     void shows_summary_and_reference_values() {
         browser.open(pageFile.toUri());
-        assertThat(browser.text("#answer .findings")).contains("refuses writes for", "at worst");
+        assertThat(browser.text("#findings")).contains("refuses writes for", "at worst");
         assertThat(browser.texts(".spread h2")).startsWith("failover", "time to first write");
         assertThat(browser.text(".spread .known")).startsWith("2.5 s to 5.0 s: what the times in");
     }
@@ -264,7 +264,7 @@ class SeedsPageIT {
     @Test
     void served_page_reruns_selected_seed() throws Exception {
         ManyRunsData page = new SeedsPage(results, command()).toPage();
-        try (var site = new SeedsSite(scenario, page, command(), Optional.of(0))) {
+        try (var site = new SeedsSite(results, page, command(), Optional.of(0))) {
             browser.open(URI.create(site.address()));
             browser.clickText("seed " + worstSeed());
             browser.awaitText("#cluster .now", "7000 killed");

@@ -2,6 +2,7 @@ package hearsay.simulations.simulator.experiment.branch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.observer.eventlog.EventLogEntry;
@@ -41,13 +42,17 @@ class BranchIT {
     void histories_are_identical_before_branch_point(String moment) throws Exception {
         Duration at = Quantities.parseDuration(moment);
 
-        Branch branch = Branch.of(KILL_MASTER, 7, at, List.of("pause = all masters, for = 4s"));
+        Branch branch = branch(KILL_MASTER, 7, at, List.of("pause = all masters, for = 4s"));
 
         assertThat(entriesBefore(at, branch.changed()))
                 .isEqualTo(entriesBefore(at, branch.original()));
         assertThat(entriesBefore(at, branch.changed())).hasSizeGreaterThan(10);
         assertThat(branch.changed().hash()).isNotEqualTo(branch.original().hash());
-        assertThat(branch.original().hash()).isEqualTo(SeedRuns.of(KILL_MASTER, 7).hash());
+        assertThat(branch.original().window())
+                .isEqualTo(branch.changed().window())
+                .isGreaterThan(at);
+        assertThat(branch.original().hash())
+                .isEqualTo(SeedRuns.of(branch.original().scenario(), 7).hash());
         assertThat(branch.changed().eventLog().entries())
                 .filteredOn(entry -> entry.is("pause"))
                 .first()
@@ -62,21 +67,53 @@ class BranchIT {
     }
 
     @Test
-    void branching_from_existing_run_matches_fresh_branch() throws Exception {
-        List<String> fault = List.of("pause = 7001, for = 4s");
-        Duration at = Quantities.parseDuration("11s");
+    void crashed_replica_does_not_improve_the_availability_by_a_longer_window() throws Exception {
+        Branch branch = branch(KILL_MASTER, 7, Duration.ofSeconds(20), List.of("crash = 7004"));
 
-        Branch branch = Branch.of(SeedRuns.recorded(KILL_MASTER, 7), at, fault);
+        assertThat(SeedRuns.of(KILL_MASTER, 7).window()).isLessThan(branch.changed().window());
+        assertThat(branch.original().window()).isEqualTo(branch.changed().window());
+        assertThat(MetricId.AVAILABILITY.require(branch.changed().metrics()))
+                .isCloseTo(
+                        MetricId.AVAILABILITY.require(branch.original().metrics()), within(0.05));
+    }
 
-        Branch repeated = Branch.of(KILL_MASTER, 7, at, fault);
-        assertThat(branch.hashBefore()).isEqualTo(repeated.hashBefore());
-        assertThat(branch.changed().hash()).isEqualTo(repeated.changed().hash());
+    @Test
+    void branch_that_heals_early_is_measured_as_long_as_its_original() throws Exception {
+        Branch branch =
+                Branch.of(
+                        KILL_MASTER,
+                        7,
+                        List.of(
+                                new BranchPoint(Duration.ofSeconds(20), List.of("crash = 7004")),
+                                new BranchPoint(Duration.ofSeconds(25), List.of("heal = all"))));
+
+        assertThat(branch.changed().window())
+                .isEqualTo(branch.original().window())
+                .isEqualTo(KILL_MASTER.duration());
+    }
+
+    @Test
+    void branch_after_the_last_step_is_refused() {
+        Scenario scenario =
+                QuickScenario.read(
+                        "about = test, steps = [{ send = 7000, command = PING }]",
+                        "test.conf",
+                        new TreeMap<>());
+
+        assertThatThrownBy(
+                        () -> branch(scenario, 1, Duration.ofSeconds(9), List.of("crash = 7000")))
+                .hasMessageContaining("9 s is not within the scenario");
+    }
+
+    private static Branch branch(Scenario scenario, long seed, Duration at, List<String> faults)
+            throws InterruptedException {
+        return Branch.of(scenario, seed, List.of(new BranchPoint(at, faults)));
     }
 
     @Test
     void saved_branch_scenario_reproduces_hash() throws Exception {
         Branch branch =
-                Branch.of(
+                branch(
                         KILL_MASTER,
                         3,
                         Quantities.parseDuration("6345ms"),
@@ -97,7 +134,7 @@ class BranchIT {
     @Test
     void triggers_ignore_events_before_branch_point() throws Exception {
         Branch branch =
-                Branch.of(
+                branch(
                         KILL_MASTER,
                         7,
                         Quantities.parseDuration("16s"),
@@ -109,7 +146,7 @@ class BranchIT {
     @Test
     void longer_timeout_delays_the_failover_and_violates_nothing() throws Exception {
         Branch branch =
-                Branch.of(
+                branch(
                         KILL_MASTER,
                         7,
                         Quantities.parseDuration("4s"),
@@ -126,7 +163,7 @@ class BranchIT {
     @Test
     void reports_errors_in_all_faults_together() {
         assertThatThrownBy(() ->
-                        Branch.of(
+                        branch(
                                 KILL_MASTER,
                                 1,
                                 Quantities.parseDuration("14s"),
@@ -141,7 +178,7 @@ class BranchIT {
     @Test
     void rejects_branch_point_outside_scenario() {
         assertThatThrownBy(() ->
-                        Branch.of(KILL_MASTER, 1, Duration.ofSeconds(200), List.of("crash = 7000")))
+                        branch(KILL_MASTER, 1, Duration.ofSeconds(200), List.of("crash = 7000")))
                 .isInstanceOf(InvalidScenarioException.class)
                 .hasMessage(
                         "--at: 200 s is not within the scenario; expected a time from 0 s to before its end at 90 s");
@@ -158,7 +195,7 @@ class BranchIT {
         String text = choice.format(choice.defaultTarget().isEmpty() ? target : "", Map.of(), "5s");
 
         Scenario scenario =
-                Branch.scenario(KILL_MASTER, 1, Quantities.parseDuration("14s"), List.of(text));
+                new BranchPoint(Duration.ofSeconds(14), List.of(text)).applyTo(KILL_MASTER);
 
         assertThat(scenario.faults()).hasSize(KILL_MASTER.faults().size() + 1);
         assertThat(scenario.faults().getLast().duration().isPresent())
