@@ -37,6 +37,9 @@ final class ClientMetrics {
         final List<long[]> outages = new ArrayList<>();
         long failingSinceNanos = -1;
 
+        /// Whether the last write has shown nothing about other clients.
+        boolean isUnknown;
+
         ShardMetrics(String name) {
             this.name = name;
         }
@@ -56,6 +59,7 @@ final class ClientMetrics {
     private final List<ShardMetrics> shards = new ArrayList<>();
     private final Map<String, NodeMetrics> nodes = new LinkedHashMap<>();
     private final List<LostWrite> lostWrites = new ArrayList<>();
+    private boolean isLockedOut;
 
     ClientMetrics(LongSupplier nanos) {
         this.nanos = nanos;
@@ -89,6 +93,7 @@ final class ClientMetrics {
                 && until - shardState.failingSinceNanos >= MIN_OUTAGE_NANOS)
             shardState.outages.add(new long[] {shardState.failingSinceNanos, until});
         shardState.failingSinceNanos = -1;
+        shardState.isUnknown = false;
         NodeMetrics nodeState = nodes.computeIfAbsent(node, _ -> new NodeMetrics());
         if (bucketOf(until) >= nodeState.maxLatencyNanos.length)
             nodeState.maxLatencyNanos =
@@ -97,9 +102,26 @@ final class ClientMetrics {
                 Math.max(nodeState.maxLatencyNanos[bucketOf(until)], until - from);
     }
 
+    /// While a node refuses the login, the page may not know the master, so its failures are no
+    /// outage.
+    synchronized void setLockedOut(boolean isRefused) {
+        isLockedOut = isRefused;
+    }
+
+    /// Forgets the failures that have led up to it, because the end of their outage is not seen.
+    synchronized void recordRefusedLogin(int shard) {
+        shards.get(shard).failingSinceNanos = -1;
+        shards.get(shard).isUnknown = true;
+    }
+
     /// Records a write that was rejected or got no reply.
     synchronized void recordFailure(int shard, long from, long until) {
+        if (isLockedOut) {
+            recordRefusedLogin(shard);
+            return;
+        }
         ShardMetrics shardState = shards.get(shard);
+        shardState.isUnknown = false;
         recordStall(shardState, from, until);
         if (shardState.failingSinceNanos < 0) shardState.failingSinceNanos = from;
     }
@@ -177,14 +199,16 @@ final class ClientMetrics {
         for (long[] outage : shard.outages)
             outages.add(List.of(millis(outage[0]), millis(outage[1])));
         long now = nanos.getAsLong();
-        if (shard.failingSinceNanos >= 0 && now - shard.failingSinceNanos >= MIN_OUTAGE_NANOS)
-            outages.add(List.of(millis(shard.failingSinceNanos), millis(now)));
+        boolean isOut =
+                shard.failingSinceNanos >= 0 && now - shard.failingSinceNanos >= MIN_OUTAGE_NANOS;
+        if (isOut) outages.add(List.of(millis(shard.failingSinceNanos), millis(now)));
         return new JsonObject()
                 .put("name", shard.name)
                 .put("done", slice(shard.completed, firstBucket, until))
                 .put("stuck", slice(shard.stalled, firstBucket, until))
                 .put("outages", outages)
-                .put("isOut", shard.failingSinceNanos >= 0);
+                .put("isOut", isOut)
+                .put("isUnknown", shard.isUnknown);
     }
 
     private static int[] slice(int[] counts, int firstBucket, int until) {

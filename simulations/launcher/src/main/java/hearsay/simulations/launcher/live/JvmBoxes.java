@@ -5,6 +5,7 @@ import hearsay.simulations.console.JsonObject;
 import hearsay.simulations.launcher.process.AkkaOverview;
 import hearsay.simulations.launcher.process.ClusterOverview;
 import hearsay.simulations.launcher.process.LaunchedMember;
+import hearsay.simulations.launcher.process.NodeStatus;
 import hearsay.simulations.launcher.process.NodeStatus.NodeReport;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,15 +15,19 @@ import java.util.Map;
 /// Describes the JVMs of a launch for the page, each with its nodes and its state in the Akka
 /// cluster.
 final class JvmBoxes {
-    /// A JVM that has exited no longer reports its address, but the others still have an opinion.
+    /// A JVM that is paused or has exited no longer reports its address, but the others still have
+    /// an opinion.
     private final Map<Integer, String> addressesByPort = new HashMap<>(); // never iterated
 
-    List<JsonObject> describe(ClusterOverview overview) {
+    void learnAddresses(ClusterOverview overview) {
         for (var row : overview.rows())
             row.report()
                     .flatMap(NodeReport::akka)
                     .map(MembershipView::self)
                     .ifPresent(address -> addressesByPort.put(row.member().port(), address));
+    }
+
+    List<JsonObject> describe(ClusterOverview overview) {
         List<LaunchedMember> members =
                 overview.rows().stream()
                         .map(ClusterOverview.Row::member)
@@ -37,7 +42,12 @@ final class JvmBoxes {
                             .filter(row -> row.address().equals(address))
                             .map(row -> row.state() + (row.isLeader() ? ", leader" : ""))
                             .findFirst()
-                            .orElse(address.isEmpty() ? "" : "no member");
+                            .orElse(address.isEmpty() || akka.isEmpty() ? "" : "no member");
+            boolean isPaused =
+                    overview.rows().stream()
+                            .anyMatch(row ->
+                                    row.member().equals(first)
+                                            && row.condition() == NodeStatus.Condition.PAUSED);
             var nodes =
                     members.stream()
                             .filter(first::sharesProcessWith)
@@ -46,7 +56,7 @@ final class JvmBoxes {
                     new JsonObject()
                             .put("nodes", nodes.toList())
                             .put("address", address)
-                            .put("state", state)
+                            .put("state", isPaused && state.isEmpty() ? "paused" : state)
                             .put("machine", first.machine()));
         }
         return jvms;

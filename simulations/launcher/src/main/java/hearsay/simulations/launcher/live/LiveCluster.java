@@ -10,6 +10,7 @@ import hearsay.simulations.launcher.process.BeliefLogConverter;
 import hearsay.simulations.launcher.process.ClusterOverview;
 import hearsay.simulations.launcher.process.ClusterOverview.Row;
 import hearsay.simulations.launcher.process.LaunchedClusterView;
+import hearsay.simulations.launcher.process.LaunchedMember;
 import hearsay.simulations.launcher.process.NodeStatus;
 import hearsay.simulations.launcher.process.NodeStatus.NodeReport;
 import hearsay.simulations.launcher.process.PartitionManager;
@@ -27,6 +28,7 @@ import hearsay.simulations.simulator.judge.belief.NodeState;
 import hearsay.simulations.simulator.judge.belief.ProcessCondition;
 import hearsay.simulations.simulator.output.page.LiveData;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +52,9 @@ final class LiveCluster {
 
     private static final String REMOVED = "removed";
 
+    /// Exceeds the time of a poll in which a node does not answer.
+    private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
     private final LaunchedClusterView view;
     private final long startMillis;
     private final EventLog eventLog = new EventLog(this::elapsedNanos);
@@ -57,7 +62,10 @@ final class LiveCluster {
     private final LogMerger logs;
     private final Map<String, ProcessCondition> conditions = new LinkedHashMap<>();
     private final Map<String, SortedMap<String, Belief>> lastBeliefs = new LinkedHashMap<>();
+    private final Set<LaunchedMember> started = new HashSet<>(); // never iterated
+    private final JvmBoxes jvms = new JvmBoxes();
     private boolean hasPolled;
+    private volatile long polledNanos;
     private SortedSet<DirectedLink> loggedCuts = new TreeSet<>();
     private Optional<WorldEvent> healing = Optional.empty();
     private SortedSet<DirectedLink> lastCuts = new TreeSet<>();
@@ -118,7 +126,9 @@ final class LiveCluster {
             long now = elapsedNanos();
             for (NodeStatus node : nodes) observe(node, now);
             observeRemovals(nodes, now);
+            jvms.learnAddresses(overview);
             hasPolled = true;
+            polledNanos = now;
             // Wait for two equal polls: while a partition is being applied, only some nodes know
             // about it.
             if (cuts.equals(lastCuts)) observe(cuts, state.get().members().size(), now);
@@ -170,10 +180,21 @@ final class LiveCluster {
         return Timeline.of(eventLog);
     }
 
-    /// Returns the updates that `data` has not sent yet, as one line.
+    /// Returns whether the last poll is recent enough to stand for the present.
+    boolean isCurrent() {
+        return elapsedNanos() - polledNanos <= MAX_AGE_NANOS;
+    }
+
+    /// Returns the updates that `data` has not sent yet, as one line. The page's time stops while
+    /// no poll succeeds.
     synchronized JsonObject nextUpdate(LiveData data, LiveTraffic traffic) {
         return data.nextUpdate(
-                beliefs, eventLog, traffic.take(eventLog.names()), traffic::isSeen, elapsedNanos());
+                        beliefs,
+                        eventLog,
+                        traffic.take(eventLog.names()),
+                        traffic::isSeen,
+                        Math.min(elapsedNanos(), polledNanos + MAX_AGE_NANOS))
+                .put("jvms", jvms.describe(overview));
     }
 
     private static String nameOf(NodeStatus node) {
@@ -191,9 +212,9 @@ final class LiveCluster {
 
     private void observe(NodeStatus node, long now) {
         String name = nameOf(node);
-        ProcessCondition condition = BeliefLogConverter.condition(node);
-        ProcessCondition previous = conditions.put(name, condition);
-        if (previous != null && previous != condition)
+        ProcessCondition condition = conditionOf(node);
+        ProcessCondition previous = conditions.put(name, condition.ofProcess());
+        if (previous != null && previous != condition.ofProcess())
             logEvent(now, name, transitionEvent(previous, condition));
         if (previous == null && hasPolled)
             logEvent(now, name, WorldEvent.of(ADDED, "joins the cluster"));
@@ -205,6 +226,15 @@ final class LiveCluster {
         var peerBeliefs = BeliefLogConverter.recordReport(now, node, eventLog.names(), beliefs);
         // A Sentinel logs its suspicions itself.
         if (!node.member().kind().isSentinel()) logSuspicions(now, name, peerBeliefs);
+    }
+
+    /// Only a process whose start was seen is known to be starting.
+    private ProcessCondition conditionOf(NodeStatus node) {
+        ProcessCondition condition = BeliefLogConverter.condition(node);
+        if (!hasPolled || node.report().isPresent()) started.add(node.member());
+        return condition == ProcessCondition.SILENT && !started.contains(node.member())
+                ? ProcessCondition.STARTING
+                : condition;
     }
 
     /// Records the removal of nodes that are no longer members.
@@ -241,7 +271,7 @@ final class LiveCluster {
         return switch (now) {
             case DOWN, REMOVED -> WorldEvent.of(WorldEvent.CRASH, "has stopped");
             case PAUSED -> WorldEvent.of(WorldEvent.PAUSE, "paused");
-            case UP ->
+            case UP, STARTING, SILENT, LOCKED ->
                     previous == ProcessCondition.PAUSED
                             ? WorldEvent.of(WorldEvent.RESUME, "is resumed")
                             : WorldEvent.of(WorldEvent.RESTART, "is running again");

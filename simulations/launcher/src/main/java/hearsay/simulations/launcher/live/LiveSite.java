@@ -201,7 +201,6 @@ public final class LiveSite implements AutoCloseable {
         ClientMetrics.MetricsCursor metrics = current.metrics.new MetricsCursor();
         PageActionRunner.ActionCursor actions = actionRunner.new ActionCursor();
         var traffic = new LiveTraffic(view.directory(), current.cluster.startMillis());
-        var jvms = new JvmBoxes();
         boolean removalSent = false;
         while (current == session) {
             boolean isGone = current.cluster.isRemoved();
@@ -212,7 +211,6 @@ public final class LiveSite implements AutoCloseable {
                         current.cluster
                                 .nextUpdate(data, traffic)
                                 .put("recording", traffic.describe())
-                                .put("jvms", jvms.describe(current.cluster.overview()))
                                 .put("probe", new JsonObject.Raw(metrics.nextUpdate()))
                                 .put("orders", new JsonObject.Raw(actions.nextUpdate()))
                                 .put(
@@ -223,7 +221,7 @@ public final class LiveSite implements AutoCloseable {
                                         OpenSlots.of(current.cluster.overview()).stream()
                                                 .map(OpenSlots::describe)
                                                 .toList())
-                                .put("error", pollError)
+                                .put("error", describePollProblem(current.cluster))
                                 .put("silentLogs", current.cluster.unreadableLogs())
                                 .toString());
             else page.sendKeepAlive();
@@ -232,6 +230,12 @@ public final class LiveSite implements AutoCloseable {
             Thread.sleep(POLL_MILLIS);
         }
         page.send("another", "{}");
+    }
+
+    private String describePollProblem(LiveCluster cluster) {
+        return pollError.isEmpty() && !cluster.isRemoved() && !cluster.isCurrent()
+                ? "The poll of the nodes is overdue."
+                : pollError;
     }
 
     private static void stopWatching(WatchSession old) {

@@ -1,6 +1,7 @@
 package hearsay.simulations.launcher.live;
 
 import hearsay.simulations.launcher.process.LaunchedMember;
+import hearsay.simulations.launcher.process.NodeStatus;
 import hearsay.simulations.launcher.program.RespConnection;
 import hearsay.simulations.launcher.program.RespConnection.ErrorReplyException;
 import java.io.IOException;
@@ -133,7 +134,10 @@ final class ShardProbe implements Runnable {
             // The key has left with a migration, which is no outage. MOVED follows when that is
             // finished.
             if (String.valueOf(e.getMessage()).startsWith("ASK ")) return;
-            recordFailure(sentNanos);
+            if (NodeStatus.isRefusedLogin(e)) {
+                metrics.recordRefusedLogin(shardIndex);
+                disconnect();
+            } else recordFailure(sentNanos);
             switchMaster();
         } catch (IOException _) {
             recordFailure(sentNanos);
@@ -154,20 +158,20 @@ final class ShardProbe implements Runnable {
             metrics.recordFailure(shardIndex, sentNanos, now);
     }
 
-    /// Detects lost writes after a change of process. A process cannot lose its own acknowledged
-    /// writes, so if a number disappears without such a change, a client deleted it.
+    /// Detects lost writes after a change of the node or of its process. A running node keeps its
+    /// own acknowledged writes, so if a number disappears without such a change, a client deleted
+    /// it.
     private void detectLostWrites(long previous, LaunchedMember target) {
         LaunchedMember previousMaster = acknowledgedBy;
-        boolean processChanged =
-                previousMaster != null && !previousMaster.sharesProcessWith(target);
-        if (previousMaster != null && processChanged)
+        boolean hasChanged = previousMaster != null && !previousMaster.equals(target);
+        if (previousMaster != null && hasChanged)
             for (AckedWrite write : ackedWrites)
                 if (write.sequence > previous)
                     metrics.recordLostWrite(
                             write.nanos,
                             name(previousMaster),
                             "the page's own write number %s".formatted(write.sequence));
-        if (processChanged || previous == 0) ackedWrites.clear();
+        if (hasChanged || previous == 0) ackedWrites.clear();
         acknowledgedBy = target;
     }
 

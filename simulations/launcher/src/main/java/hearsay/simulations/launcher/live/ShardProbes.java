@@ -6,6 +6,7 @@ import hearsay.simulations.faults.text.SlotText;
 import hearsay.simulations.launcher.process.ClusterOverview;
 import hearsay.simulations.launcher.process.ClusterOverview.Row;
 import hearsay.simulations.launcher.process.LaunchedMember;
+import hearsay.simulations.launcher.process.NodeStatus;
 import hearsay.simulations.launcher.reshard.HashSlotKeys;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,6 +58,9 @@ final class ShardProbes implements AutoCloseable {
     /// cluster is still launching and need not serve yet.
     void update(ClusterOverview current) {
         overview = current;
+        metrics.setLockedOut(
+                current.rows().stream()
+                        .anyMatch(row -> row.condition() == NodeStatus.Condition.LOCKED));
         if (nanos.getAsLong() < LAUNCH_GRACE_NANOS && !current.isHealthy()) return;
         if (!isClusterMode) {
             if (probes.isEmpty())

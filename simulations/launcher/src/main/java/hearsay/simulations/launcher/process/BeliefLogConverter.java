@@ -87,7 +87,9 @@ public final class BeliefLogConverter {
 
     public static ProcessCondition condition(NodeStatus node) {
         return switch (node.condition()) {
-            case RUNNING, LOCKED -> ProcessCondition.UP;
+            case RUNNING ->
+                    node.report().isPresent() ? ProcessCondition.UP : ProcessCondition.SILENT;
+            case LOCKED -> ProcessCondition.LOCKED;
             case PAUSED -> ProcessCondition.PAUSED;
             case GONE -> ProcessCondition.DOWN;
         };

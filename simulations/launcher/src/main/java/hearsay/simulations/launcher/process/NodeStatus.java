@@ -151,16 +151,17 @@ public record NodeStatus(
                     Optional.of(query(node, member.kind(), clusterMode)),
                     savedNodes);
         } catch (IOException e) {
-            return new NodeStatus(member, condition(e), Optional.empty(), savedNodes);
+            return new NodeStatus(
+                    member,
+                    isRefusedLogin(e) ? Condition.LOCKED : Condition.RUNNING,
+                    Optional.empty(),
+                    savedNodes);
         }
     }
 
-    private static Condition condition(IOException error) {
-        boolean locked =
-                error instanceof ErrorReplyException
-                        && String.valueOf(error.getMessage())
-                                .matches("(?s)(NOAUTH|WRONGPASS|NOPERM).*");
-        return locked ? Condition.LOCKED : Condition.RUNNING;
+    public static boolean isRefusedLogin(IOException error) {
+        return error instanceof ErrorReplyException
+                && String.valueOf(error.getMessage()).matches("(?s)(NOAUTH|WRONGPASS|NOPERM).*");
     }
 
     /// Opens a connection, and authenticates if the node requires it.
