@@ -55,7 +55,9 @@ declare module "hearsay/moment" {
 
 declare module "hearsay/run" {
   export const WORLD: number;
+  export const UNSEEN: Record<string, string>;
   export function isOff(state: { condition: string }): boolean;
+  export function isUnseen(state: { condition: string }): boolean;
   export type RunNode = { number: number; name: string; port: string; kind: string; place?: string };
   export type RunEvent = { time: number; node: number; word: string; text: string; details: Record<string, unknown> };
   export type Owner = { node: number; epoch: number; ranges: [number, number][] };
@@ -66,6 +68,7 @@ declare module "hearsay/run" {
     number?: number;
     wall?: number;
     logStart?: number;
+    isStale?: boolean;
     patience?: number;
     nodes: RunNode[];
     events: RunEvent[];
@@ -77,12 +80,13 @@ declare module "hearsay/run" {
     newcomers(): Map<number, number>;
     selfAt(node: number, time: number): { condition: string; role: string; master: number; shard: number | undefined; serves: boolean } | null;
     beliefAt(who: number, about: number, time: number): { role: string; master: number; health: string } | null;
-    holdingsAt(node: number, time: number): { keyCount: number; openSlots: { slots: string; peer: number; isImport: boolean }[] } | undefined;
+    holdingsAt(node: number, time: number): { keyCount: number; isRough: boolean; openSlots: { slots: string; peer: number; isImport: boolean }[] } | undefined;
     periodsAt(time: number): { node: number; state: string; text: string }[];
     ownersAt(time: number, eyes?: number, includesStopped?: boolean): Owner[];
     viewerAt(eyes: number, time: number): number;
     illSince(who: number, about: number, time: number): number;
     lagAt(node: number, time: number): number;
+    unseenAt(time: number): RunNode[];
     isCutAt(node: number, time: number): boolean;
     eventAt(time: number): number;
     mattersAt(time: number, weightOf: (word: string) => number): RunEvent | undefined;

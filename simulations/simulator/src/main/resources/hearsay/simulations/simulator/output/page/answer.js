@@ -2,23 +2,31 @@
 
 import { clock } from "hearsay/axis";
 import { make } from "hearsay/dom";
-import { answerOf, detailsOf } from "hearsay/verdict";
+import { detailsOf, findingsOf, verdictOf } from "hearsay/verdict";
 
 // The figures that a reader asks for first, if they are not zero.
 export const FIRST = ["failover", "outage", "lost acknowledged writes", "refused operations", "operations without answer", "latency median", "latency p99", "MOVED replies", "ASK replies", "TRYAGAIN replies"];
 
 const VERDICTS = { held: "held", violated: "VIOLATED", unknown: "unknown", "not exercised": "not exercised", "not observable": "not observable" };
 
-// Logs, live clusters and comparisons have no verdict, only sentences.
-export function showAnswer(run, moment, box, toggleTheme, table) {
-  const sentences = (run.answer ?? []).map((sentence, i) => make(i ? "span" : "strong", {}, `${sentence} `));
-  const which = run.which ?? (run.seed ? `seed ${run.seed}` : "");
+// Logs and live clusters have no verdict, only sentences. All else comes after the picture.
+export function showAnswer(run, box, toggleTheme, table) {
+  const which = run.which ?? [run.group?.setting, run.seed && `seed ${run.seed}`].filter(Boolean).join(", ");
   box.replaceChildren(
     make("div", { className: "title" }, make("h1", {}, run.title), !run.overall && run.result && run.result.outcome !== "passed" ? make("span", { className: "chip bad outcome" }, make("b", {}, run.result.outcome)) : "", make("span", { className: "hint" }, which), run.among ? make("a", { href: "#" }, run.among.says) : "", make("button", { type: "button", className: "theme", title: "Dark or light theme", onclick: toggleTheme }, "◐")),
     make("p", { className: "about" }, run.about ?? ""),
-    run.overall ? answerOf(run, table) : make("p", { className: run.logStart ? "sentences cited" : "sentences" }, ...sentences),
-    figures(run, moment),
+    run.overall ? verdictOf(run, table) : make("p", { className: "sentences" }, ...sentencesOf(run).slice(0, run.logStart ? 1 : undefined)),
   );
+}
+
+const sentencesOf = (run) => (run.answer ?? []).map((sentence, i) => make(i ? "span" : "strong", {}, `${sentence} `));
+
+export function showFindings(run, moment, box) {
+  if (run.original) return;
+  const cited = run.logStart ? sentencesOf(run).slice(1) : [];
+  const parts = [run.overall && findingsOf(run, Boolean(moment)), cited.length > 0 && make("p", { className: "cited" }, ...cited), figures(run, moment)].filter(Boolean);
+  box.replaceChildren(...parts);
+  box.hidden = parts.length === 0;
 }
 
 function figures(run, moment) {

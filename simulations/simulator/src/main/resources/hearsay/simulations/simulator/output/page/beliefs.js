@@ -2,7 +2,7 @@
 
 import { explained, make, put } from "hearsay/dom";
 import { whenStill } from "hearsay/moment";
-import { WORLD } from "hearsay/run";
+import { UNSEEN, WORLD } from "hearsay/run";
 
 // With more nodes than these a table of all pairs helps no reader.
 const MOST_IN_TABLE = 16;
@@ -63,7 +63,7 @@ export class Beliefs {
       const { row, label, cells } = this.#rows[i];
       const isOff = conditions[i] !== "up";
       put(row, "className", `${number === eyes ? "eyes" : ""} ${isOff ? "off" : ""}`);
-      put(label, "textContent", isOff ? `${name} (${conditions[i]})` : name);
+      put(label, "textContent", isOff ? `${name} (${UNSEEN[conditions[i]] ?? conditions[i]})` : name);
       subjects.forEach((about, at) => this.#drawCell(cells[at], number, about, views[i][about.number]));
     });
   }
@@ -109,12 +109,13 @@ export class Beliefs {
       this.#dispute(about, parties, (belief) => this.#health[belief.health][1], (who) => who !== about.number, lines);
       this.#dispute(about, parties, (belief) => this.#place(belief), () => true, lines);
     }
-    const text = lines.map((line) => line.flat().join("")).join("\n");
+    const nothing = believers.length ? "Nothing: all nodes that answer have the same view." : "No node with a view answers.";
+    const text = lines.map((line) => line.flat().join("")).join("\n") || nothing;
     if (text === this.#said) return;
     this.#said = text;
     const shown = lines.slice(0, MOST_DISPUTES).map(([name, claims]) => make("li", {}, make("b", {}, name), ...claims.flatMap(([claim, who], i) => [i ? "; " : " ", ...explained(claim), make("i", {}, ` (${who})`)])));
     if (lines.length > shown.length) shown.push(make("li", {}, `… and ${lines.length - shown.length} more`));
-    if (shown.length === 0) shown.push(make("li", { className: "hint" }, "Nothing: all running nodes have the same view."));
+    if (shown.length === 0) shown.push(make("li", { className: "hint" }, nothing));
     this.#disputes.replaceChildren(...shown);
   }
 

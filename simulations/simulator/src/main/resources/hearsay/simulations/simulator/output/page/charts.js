@@ -55,12 +55,10 @@ export class Charts {
     this.#tellValues();
   }
 
-  // The scale reaches up to `atLeast` of the stretch of time that is shown, so that two charts can have the same one.
-  #add(times, { title, isLog, isStacked, lines, atLeast = () => 0 }) {
-    const top = (plot, high) => Math.max(high ?? 1, atLeast(plot.scales.x));
-    const scale = isLog
-      ? { distr: 3, range: (plot, low, high) => [decade(low ?? 0.1, Math.floor), decade(top(plot, high) * 1.01, Math.ceil)] }
-      : { range: (plot, low, high) => [0, Math.max(1, top(plot, high) * 1.15)] };
+  // Two charts have the same scale if they are `scaledBy` the same lines, each with its times and its values.
+  #add(times, { title, isLog, isStacked, lines, scaledBy }) {
+    const rangeOf = (low, high) => (isLog ? [decade(low ?? 0.1, Math.floor), decade((high ?? 1) * 1.01, Math.ceil)] : [0, Math.max(1, (high ?? 1) * 1.15)]);
+    const scale = { distr: isLog ? 3 : 1, range: (plot, low, high) => (scaledBy ? rangeOf(...extentOf(scaledBy, this.#moment)) : rangeOf(low, high)) };
     const values = lines.map(() => make("b"));
     const legend = lines.map(([label, colour], i) => {
       const marker = make("i");
@@ -79,6 +77,7 @@ export class Charts {
         cursor: { show: false },
         legend: { show: false },
         scales: { x: { time: false, min: from, max: to }, y: scale },
+        hooks: { setScale: [({ root, scales: { y } }) => (root.ariaLabel = `${title}, from ${y.min} to ${y.max}`)] },
         axes: [
           { ...axis, size: 0, values: (u, splits) => splits.map(() => ""), splits: (u, i, low, high) => ticks(low, high, width).all },
           { ...axis, size: GUTTER, gap: 8, space: 26, ...(isLog ? { splits: (u, i, low, high) => decades(low, high), filter: (u, splits) => splits } : {}), values: (u, splits) => splits.map(number) },
@@ -149,6 +148,12 @@ export function chartsOfClients({ clients, recording }) {
       ...chartsOfRedirects(recording?.redirects, times, every),
     ],
   };
+}
+
+// The lowest and the highest positive value in the time that is shown.
+function extentOf(lines, { from, to }) {
+  const shown = lines.flatMap(([times, values]) => values.filter((value, i) => value > 0 && times[i + 1] >= from && (times[i - 1] ?? from) <= to));
+  return shown.length ? [Math.min(...shown), Math.max(...shown)] : [];
 }
 
 const decade = (value, round) => 10 ** round(Math.log10(value));

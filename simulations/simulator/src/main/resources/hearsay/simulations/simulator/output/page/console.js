@@ -84,7 +84,7 @@ export class Console {
       const { slot, steps, fault } = /** @type {Route} */ (await this.#server.post("/console", [...fields, ["node", this.#node.value]]));
       note.textContent = slot === null ? "" : `slot ${slot}`;
       entry.append(...steps.map(({ node, asking, text }) => make("div", {}, make("b", {}, asking ? `${node}, after ASKING` : node), make("pre", {}, text))));
-      const branch = () => this.#branch([...fields, ["node", steps[steps.length - 1].node]], time, note);
+      const branch = () => this.#branch([...fields, ["node", steps[steps.length - 1].node]], note);
       if (fault) entry.append(make("p", { className: "hint" }, "Asking does not change the run. ", make("button", { type: "button", onclick: branch }, "Branch it with this command")));
       if (entry === this.#entries.firstChild) this.#picture.showRoute(steps);
     } catch (error) {
@@ -94,13 +94,12 @@ export class Console {
 
   /**
    * @param {string[][]} fields
-   * @param {number} time
    * @param {HTMLElement} note
    */
-  async #branch(fields, time, note) {
+  async #branch(fields, note) {
     try {
       const { see } = /** @type {{see: string}} */ (await this.#server.post("/branch", fields));
-      location.assign(`${see}#t=${(time / 1000).toFixed(6)}`);
+      location.assign(see);
     } catch (error) {
       showError(error, note);
     }

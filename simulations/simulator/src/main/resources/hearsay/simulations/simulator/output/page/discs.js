@@ -2,7 +2,9 @@
 
 import { lasting } from "hearsay/axis";
 import { put, set, svg } from "hearsay/dom";
-import { WORLD, isOff } from "hearsay/run";
+import { Room, textWidth } from "hearsay/labels";
+import { CLIENT } from "hearsay/messages";
+import { UNSEEN, WORLD, isOff, isUnseen } from "hearsay/run";
 import { colours, shardColour, textOn } from "hearsay/theme";
 
 /** @typedef {import("hearsay/run").Run} Run */
@@ -13,6 +15,7 @@ import { colours, shardColour, textOn } from "hearsay/theme";
 // The badge of a node that serves no client.
 export const REFUSES = "!";
 const CUT_OFF = "≠";
+const LINE_HEIGHT = 14;
 
 /** @type {Record<string, string>} */
 const ACTIVITIES = { loading: "loading", syncing: "full sync", waiting: "awaits a snapshot", "link-down": "link down", stalled: "stalled", tilt: "TILT" };
@@ -24,6 +27,9 @@ export class Discs {
   #layout;
   #parts;
   #linked = "";
+  #placed = "";
+  /** @type {import("hearsay/labels").Area[]} what the nodes, their captions and the obstacles take */
+  taken = [];
   /** @type {number[]} */
   #timed = [];
 
@@ -55,8 +61,8 @@ export class Discs {
       timer: svg("circle", { r: radius + Math.min(6, radius / 3), class: "timer", "stroke-width": Math.min(5, radius / 4), pathLength: 100, transform: "rotate(-90)", "stroke-dasharray": "0 100" }),
       name: text({ dy: isLarge ? "0.35em" : "0.1em", "font-size": Math.min(16, radius * 0.7, (2.55 * radius) / name.length) }, name),
       role: text({ class: "role", y: radius * 0.52, "font-size": Math.min(10, radius / 2.6) }),
-      keys: text({ class: "keys outlined", y: radius + 15 }),
-      below: text({ class: "below outlined", y: radius + 15 }),
+      keys: text({ class: "keys outlined" }),
+      below: text({ class: "below outlined" }),
       badge: text({ class: "badge outlined", x: radius * 0.85, y: -radius * 0.55, "font-size": Math.max(9, radius * 0.85) }),
     };
     const attributes = { transform: `translate(${x} ${y})`, class: "node", tabindex: 0, role: "button", "aria-label": `The view of ${name}` };
@@ -71,13 +77,15 @@ export class Discs {
    * @param {number} time
    * @param {number} eyes the node whose view is drawn, or WORLD
    * @param {number} selected
+   * @param {import("hearsay/labels").Area[]} obstacles
    */
-  draw(time, eyes, selected) {
+  draw(time, eyes, selected, obstacles) {
     const activities = new Map(this.#run.periodsAt(time).map(({ node, state }) => [node, ACTIVITIES[state] ?? ""]));
     const looks = this.#run.nodes.map(({ number }) =>
       eyes === WORLD || eyes === number ? this.#actual(number, time, activities.get(number) ?? "") : this.#believed(number, time, eyes),
     );
     looks.forEach((look, node) => this.#drawNode(look, node, node === selected));
+    this.#placeCaptions(looks, obstacles);
     this.#drawLinks(looks, activities);
     return looks.some(({ badge }) => badge === REFUSES);
   }
@@ -100,10 +108,11 @@ export class Discs {
     const self = run.selfAt(node, time) ?? { condition: "down", role: "replica", master: WORLD, shard: undefined, serves: false };
     const look = { ...self, colour: this.#colourOf(node, time), keys: "" };
     if (isOff(self)) return { ...look, badge: "✕", note: self.condition };
-    const count = run.holdingsAt(node, time)?.keyCount;
-    const keys = count === undefined ? "" : `${count.toLocaleString("en")} ${count === 1 ? "key" : "keys"}`;
-    if (self.condition === "paused") return { ...look, keys, badge: "‖", note: activity === "stalled" ? activity : "paused" };
     const isCut = run.isCutAt(node, time);
+    if (isUnseen(self)) return { ...look, role: "", badge: "?", note: [UNSEEN[self.condition], isCut && "cut off", activity === "loading" && activity].filter(Boolean).join(", ") };
+    const held = run.holdingsAt(node, time);
+    const keys = held ? `${held.isRough ? "≈ " : ""}${held.keyCount.toLocaleString("en")} ${held.keyCount === 1 ? "key" : "keys"}` : "";
+    if (self.condition === "paused") return { ...look, keys, badge: "‖", note: `${activity === "stalled" ? activity : "paused"}${isCut ? ", cut off" : ""}` };
     const lag = self.role === "replica" ? run.lagAt(node, time) : 0;
     const behind = lag ? `${lag < 1e6 ? `${Math.round(lag / 1000)} kB` : `${(lag / 1e6).toFixed(1)} MB`} behind` : "";
     const note = [isCut ? "cut off" : "", activity || behind].filter(Boolean).join(", ");
@@ -164,9 +173,37 @@ export class Discs {
     const hasCaption = !isLarge || isSelected;
     put(parts.keys, "textContent", hasCaption ? look.keys : "");
     put(parts.below, "textContent", hasCaption ? look.note : "");
-    set(parts.below, { y: radius + (look.keys ? 28 : 15) });
     put(parts.badge, "textContent", look.badge);
     set(parts.group, { class: `node${isSelected ? " eyes" : ""}${look.badge === CUT_OFF ? " cut-off" : ""}` });
+  }
+
+  /**
+   * Puts each caption below its node, or else where there is room.
+   * @param {Look[]} looks
+   * @param {import("hearsay/labels").Area[]} obstacles
+   */
+  #placeCaptions(looks, obstacles) {
+    const captions = this.#parts.map(({ keys, below }) => [keys, below].filter(({ textContent }) => textContent));
+    // A count that changes must not make its caption jump.
+    const texts = captions.map((lines) => lines.map(({ textContent }) => (textContent ?? "").replace(/^(≈ )?(?=\d)/, "≈ ").replace(/\d/g, "0")));
+    const key = JSON.stringify([texts, looks.map(({ badge }) => badge), obstacles]);
+    if (key === this.#placed) return;
+    this.#placed = key;
+    const places = looks.map((_, node) => this.#layout.placeOf(node));
+    const discs = [this.#layout.placeOf(CLIENT), ...places].map(({ x, y, radius }) => ({ x, y, width: 2 * radius, height: 2 * radius }));
+    const badges = places.filter((_, node) => looks[node].badge).map(({ x, y, radius }) => ({ x: x + 0.85 * radius, y: y - 0.85 * radius, width: radius * 0.8, height: radius * 0.8 }));
+    const room = new Room(this.#layout.room, this.#layout.isLarge ? obstacles : [...obstacles, ...discs, ...badges]);
+    captions.forEach((lines, node) => {
+      if (lines.length === 0) return;
+      const { x, y, radius } = places[node];
+      const [width, height] = [Math.max(...texts[node].map((text) => textWidth(text))) + 2, lines.length * LINE_HEIGHT];
+      const distance = radius + 3 + height / 2;
+      const around = [0, 0.2, 0.4].flatMap((shift) => [1, -1].map((side) => ({ x: x - Math.sign(x) * shift * width, y: y + side * distance })));
+      const beside = { x: x - Math.sign(x) * (radius + 4 + width / 2), y };
+      const area = room.take([...around, beside], width, height, true) ?? around[0];
+      lines.forEach((line, i) => set(line, { x: area.x - x, y: area.y - y - height / 2 + (i + 1) * LINE_HEIGHT - 3 }));
+    });
+    this.taken = room.taken;
   }
 
   /**
@@ -186,7 +223,7 @@ export class Discs {
       // A link across the circle passes the client in its centre.
       const isAcross = Math.hypot(a.x + b.x, a.y + b.y) < 100;
       const path = isAcross ? this.#layout.curve(node, master).path : `M${a.x} ${a.y}L${b.x} ${b.y}`;
-      return svg("path", { d: path, fill: "none", stroke: colour, "stroke-width": width, "stroke-dasharray": isUp ? "none" : `${width} ${width}` });
+      return svg("path", { d: path, "data-replica": this.#run.nameOf(node), "data-master": this.#run.nameOf(master), fill: "none", stroke: colour, "stroke-width": width, "stroke-dasharray": isUp ? "none" : `${width} ${width}` });
     });
     this.links.replaceChildren(...lines);
   }

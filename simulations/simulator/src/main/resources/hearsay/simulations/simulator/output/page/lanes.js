@@ -8,7 +8,7 @@ import { GUTTER, MARGIN, clock, prepare, ticks, toTime, toX } from "hearsay/axis
 import { make, set } from "hearsay/dom";
 import { Groups } from "hearsay/groups";
 import { drawMark, kindOf, saysWhy, weightOf } from "hearsay/marks";
-import { isOff, lastUpTo } from "hearsay/run";
+import { UNSEEN, isOff, isUnseen, lastUpTo } from "hearsay/run";
 import { colours, shardColour, textOn } from "hearsay/theme";
 import { hideTip, showTip } from "hearsay/tip";
 
@@ -73,7 +73,7 @@ export class Lanes {
   #draw() {
     this.#take();
     const { rows } = this.#groups;
-    this.#row = rows.length <= 12 ? 30 : rows.length <= 40 ? 20 : 14;
+    this.#row = rows.length <= 12 ? (this.#run.branch ? 24 : 30) : rows.length <= 40 ? 20 : 14;
     const all = TOP + rows.length * this.#row + 4;
     const { draw, width, height } = prepare(this.#canvas, Math.floor(Math.min(all, this.#room)));
     set(this.#rest, { style: `height: ${all - height}px` });
@@ -264,7 +264,7 @@ export class Lanes {
     draw.fillStyle = colours.bad;
     for (let at = Math.max(0, lastUpTo(rows, from)); at < rows.length && rows[at][0] < to; at++) {
       const [time, state] = rows[at];
-      if (state.serves || isOff(state)) continue;
+      if (state.serves || isOff(state) || isUnseen(state)) continue;
       const left = Math.max(this.#x(time), GUTTER);
       draw.fillRect(left, top - 3, this.#x(rows[at + 1]?.[0] ?? this.#run.end) - left, 3);
     }
@@ -273,7 +273,7 @@ export class Lanes {
   #drawPiece(draw, node, state, left, top, wide, high) {
     const colour = shardColour(state.shard);
     const isMaster = state.role === "master" && this.#run.nodes[node].kind !== "sentinel";
-    const isDown = isOff(state);
+    const isDown = isOff(state) || isUnseen(state);
     draw.globalAlpha = isDown ? 1 : isMaster ? 1 : 0.26;
     draw.fillStyle = isDown ? colours.faint : colour;
     draw.fillRect(left, top, wide, high);
@@ -282,7 +282,7 @@ export class Lanes {
       draw.fillStyle = colour;
       draw.fillRect(left, top + high - 2, wide, 2);
     }
-    if (state.condition === "paused") stripes(draw, left, top, wide, high);
+    if (state.condition === "paused" || isUnseen(state)) stripes(draw, left, top, wide, high);
     if (high < 16) return;
     const text = this.#words(node, state);
     draw.font = "11px system-ui, sans-serif";
@@ -295,6 +295,7 @@ export class Lanes {
 
   // What a piece says, the longest first.
   #words(node, state) {
+    if (isUnseen(state)) return [UNSEEN[state.condition]];
     if (this.#run.nodes[node].kind === "sentinel") return state.condition === "up" ? ["watches"] : [state.condition];
     if (isOff(state)) return [state.condition];
     const paused = state.condition === "paused" ? "paused " : "";

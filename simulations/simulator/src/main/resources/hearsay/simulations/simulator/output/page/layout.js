@@ -53,8 +53,12 @@ export class Layout {
     this.isLarge = count > MOST_LABELLED;
     this.boxes = boxesOf(run);
     this.orbit = this.isLarge ? 205 : (this.hasSlots ? 192 : 240) - (this.boxes.length ? 22 : 0);
+    /** Texts stay within this distance from the centre. */
+    this.room = this.hasSlots ? RING - 13 : 330;
     const groups = groupsOf(run, this.boxes);
     const step = FULL_CIRCLE / (count + GAP * groups.length);
+    /** The angle between two neighbours. */
+    this.step = step;
     this.radius = Math.min(29, step * this.orbit * (this.isLarge ? 0.75 : 0.42));
     // Without slots, the Sentinels are centred at the top.
     let angle = -Math.PI / 2 - (this.hasSlots ? 0 : ((groups[0].length + GAP) * step) / 2);

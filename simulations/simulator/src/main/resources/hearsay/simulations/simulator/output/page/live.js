@@ -12,14 +12,20 @@ const SHOWN = 60000;
 // A fault from before the page was opened stays in view for up to ten minutes.
 const LONGEST_SHOWN = 600000;
 
-const ENDED = "The cluster was stopped. This is what happened until then. Launch another one in the same directory, and it appears here.";
-const LOST = "The page's server does not answer: was ./hearsay watch stopped? A new one prints a new address. This is what happened until then.";
+// The server sends four times a second.
+const LONGEST_SILENCE = 3000;
 
-// Calls `begin` with all that is known, and then `more` with what is new.
+const ENDED = "The cluster was stopped. This is what happened until then. Launch another one in the same directory, and it appears here.";
+const LOST = "The page's server does not answer: was the command watch stopped? A new one prints a new address. This is what happened until then.";
+
+// Calls `begin` with all that is known, and then `more` with what is new. `notice` gets the reason why the page is no
+// longer current, and "" when it is again.
 export function listen(begin, more, notice) {
   const news = new EventSource(`/events${location.search}`);
   let has = false;
   let isLost = false;
+  // A server that hangs, or a broken tunnel, closes no connection.
+  let silence = setTimeout(notice, LONGEST_SILENCE, LOST);
   news.addEventListener("more", (event) => {
     if (isLost) {
       // The server tells a new connection everything again.
@@ -27,16 +33,18 @@ export function listen(begin, more, notice) {
       return;
     }
     const data = JSON.parse(event.data);
-    notice(data.error);
     if (has) more(data);
     else if (data.selves.length > 0) {
       has = true;
       begin(data);
-    } else notice("No node has answered yet.");
+    }
+    notice(data.error || (has ? "" : "No node has answered yet."));
+    clearTimeout(silence);
+    silence = setTimeout(notice, LONGEST_SILENCE, LOST);
   });
   news.addEventListener("gone", () => {
+    clearTimeout(silence);
     notice(ENDED);
-    document.querySelector("#answer .sentences")?.replaceChildren();
   });
   news.addEventListener("another", () => location.reload());
   news.addEventListener("error", () => {
@@ -58,7 +66,7 @@ export class Live {
   constructor(run, moment, server, box, picture) {
     this.#run = run;
     this.#moment = moment;
-    this.#orders = new Orders(run, moment, server, box);
+    this.#orders = new Orders(run, moment, server, box, () => this.follow());
     this.#console = new Console(run, moment, server, picture);
     this.#earlierFault = run.faultEvents().at(-1);
     box.querySelector(".whatif").before(this.#console.element);
@@ -85,8 +93,16 @@ export class Live {
     this.#keepUp();
   }
 
+  setStale(isStale) {
+    if (isStale === Boolean(this.#run.isStale)) return;
+    this.#run.isStale = isStale;
+    document.body.classList.toggle("stale", isStale);
+    this.#sayHowItIs();
+    this.#moment.refresh();
+  }
+
   #sayHowItIs() {
-    const says = sayHowItIs(this.#run, { clock, lasting });
+    const says = this.#run.isStale ? [] : sayHowItIs(this.#run, { clock, lasting });
     if (says.join() === this.#said) return;
     this.#said = says.join();
     document.querySelector("#answer .sentences").replaceChildren(...says.map((sentence, i) => make(i ? "span" : "strong", {}, `${sentence} `)));

@@ -2,7 +2,7 @@
 
 import { svg } from "hearsay/dom";
 import { RING, angleOf, pointAt } from "hearsay/layout";
-import { WORLD, isOff } from "hearsay/run";
+import { WORLD, isOff, isUnseen } from "hearsay/run";
 
 const MOST_DRAWN = 6;
 
@@ -21,7 +21,7 @@ export class Migrations {
     const open = run.nodes.flatMap(({ number }) => {
       const all = run.holdingsAt(number, time)?.openSlots ?? [];
       const self = all.length ? run.selfAt(number, time) : null;
-      const isShown = self?.role === "master" && !isOff(self) && (eyes === WORLD || eyes === number);
+      const isShown = self?.role === "master" && !isOff(self) && !isUnseen(self) && (eyes === WORLD || eyes === number);
       return isShown ? all.map((each) => ({ ...each, node: number })) : [];
     });
     if (open.length === 0 && !this.element.firstChild) return;

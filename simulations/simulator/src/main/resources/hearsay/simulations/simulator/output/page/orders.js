@@ -2,21 +2,22 @@
 
 import { clock } from "hearsay/axis";
 import { make, put } from "hearsay/dom";
-import { WORLD, isOff } from "hearsay/run";
+import { UNSEEN, WORLD, isOff, isUnseen } from "hearsay/run";
 
 const MOST_SHOWN = 6;
 const USUAL_SLOTS = 1000;
 
 const isUp = ({ self }) => self.condition === "up";
+const runs = (it) => isUp(it) || isUnseen(it.self);
 const isNode = ({ node }) => node.kind === "node";
 
 // Command, what its button says, and when it makes sense.
 const TO_ONE = [
   ["kill", () => "Kill", ({ self }) => !isOff(self)],
-  ["pause", () => "Pause", isUp],
+  ["pause", () => "Pause", runs],
   ["resume", () => "Resume", ({ self }) => self.condition === "paused"],
   ["restart", ({ self }) => (isOff(self) ? "Start" : "Restart"), () => true],
-  ["partition", () => "Cut off …", isUp],
+  ["partition", () => "Cut off …", runs],
   ["failover", ({ self }) => (self.role === "replica" ? "Promote" : "Fail over"), (it) => isUp(it) && isNode(it)],
   ["reshard", () => "Move its slots …", (it) => isUp(it) && it.slots > 0],
   ["add", () => "Add a replica", (it) => isUp(it) && isNode(it) && it.isClustered && it.self.role === "master"],
@@ -24,7 +25,6 @@ const TO_ONE = [
 ];
 
 const TO_ALL = [
-  ["heal", "Heal the partition", ({ isCut }) => isCut],
   ["rebalance", "Balance the slots", ({ hasSlots }) => hasSlots],
   ["add", "Add a master", ({ hasSlots }) => hasSlots],
   ["hold", "Hold a migration …", ({ hasSlots, hasOpenSlots }) => hasSlots && !hasOpenSlots],
@@ -32,6 +32,9 @@ const TO_ALL = [
   ["roll-back", "Roll it back", ({ hasOpenSlots }) => hasOpenSlots],
   ["fix", "Repair slots", ({ hasSlots }) => hasSlots],
 ];
+
+// The command that ends a node's condition, and what its button says.
+const UNDO = { paused: ["resume", "Resume"], down: ["restart", "Start"] };
 
 export class Orders {
   #run;
@@ -50,13 +53,21 @@ export class Orders {
   #place = make("span", { className: "hint" });
   #buttons = [...TO_ONE.map((each) => this.#offer(each, true)), ...TO_ALL.map((each) => this.#offer(each, false))];
 
-  constructor(run, moment, server, box) {
+  #undo = make("div", { className: "choice undo" });
+  #heal = make("button", { type: "button", hidden: true, onclick: () => this.#begin("heal", "Heal the partition", WORLD) }, "Heal the partition");
+  #undoButtons = new Map();
+  #follow;
+
+  // `follow` returns the page to the present.
+  constructor(run, moment, server, box, follow) {
+    this.#follow = follow;
+    this.#undo.append(this.#heal);
     this.#run = run;
     this.#moment = moment;
     this.#server = server;
     this.#load.addEventListener("click", () => server.post("/load", { on: this.#isLoaded ? "no" : "yes" }).catch((refused) => (this.#load.title = refused.message)));
     this.#choice.append(this.#name, this.#place, ...this.#buttons.map(({ button }) => button), this.#load);
-    box.append(make("div", { className: "whatif" }, this.#open, this.#choice, this.#plan, this.#done));
+    box.append(make("div", { className: "whatif" }, this.#open, this.#undo, this.#choice, this.#plan, this.#done));
     this.#plan.addEventListener("submit", (event) => {
       event.preventDefault();
       this.#give();
@@ -81,17 +92,35 @@ export class Orders {
       put(button, "hidden", !isOffered);
       put(button, "textContent", isOffered ? title(it) : "");
     }
+    this.#drawUndo();
+  }
+
+  // Each active fault can be ended, whichever node is selected.
+  #drawUndo() {
+    const { end, nodes } = this.#run;
+    put(this.#heal, "hidden", !nodes.some(({ number }) => this.#run.isCutAt(number, end)));
+    const hit = nodes.filter(({ number }) => number !== this.#moment.eyes && UNDO[this.#run.selfAt(number, end)?.condition]).slice(0, MOST_SHOWN);
+    const wanted = hit.map(({ number }) => this.#undoButton(number, ...UNDO[this.#run.selfAt(number, end).condition]));
+    for (const button of this.#undoButtons.values()) put(button, "hidden", !wanted.includes(button));
+  }
+
+  #undoButton(node, command, title) {
+    const text = `${title} ${this.#run.nameOf(node)}`;
+    if (!this.#undoButtons.has(text)) {
+      this.#undoButtons.set(text, make("button", { type: "button", onclick: () => this.#begin(command, title, node) }, text));
+      this.#undo.append(this.#undoButtons.get(text));
+    }
+    return this.#undoButtons.get(text);
   }
 
   #offer([command, title, isPossible], isForOne) {
     const titled = typeof title === "string" ? () => title : title;
-    const button = make("button", { type: "button", hidden: true, onclick: () => this.#begin(command, button.textContent) });
+    const button = make("button", { type: "button", hidden: true, onclick: () => this.#begin(command, button.textContent, this.#moment.eyes) });
     return { button, isForOne, title: titled, isPossible };
   }
 
   #cluster() {
-    const { end, nodes } = this.#run;
-    return { isCut: nodes.some(({ number }) => this.#run.isCutAt(number, end)), hasSlots: this.#run.ownersAt(end).length > 0, hasOpenSlots: !this.#open.hidden };
+    return { hasSlots: this.#run.ownersAt(this.#run.end).length > 0, hasOpenSlots: !this.#open.hidden };
   }
 
   #one(number) {
@@ -106,6 +135,7 @@ export class Orders {
   }
 
   #placeOf({ node, self, slots }) {
+    if (isUnseen(self)) return UNSEEN[self.condition];
     if (node.kind === "sentinel") return "Sentinel";
     if (self.role === "master") return slots ? `master of ${slots} slots` : "master";
     return self.master === WORLD ? "replica" : `replica of ${this.#run.nameOf(self.master)}`;
@@ -115,8 +145,8 @@ export class Orders {
   #aim() {
     if (!this.#order) return;
     const { eyes } = this.#moment;
-    const { node, take } = this.#order;
-    if (eyes === node) return;
+    const { node, selected, take } = this.#order;
+    if (eyes === selected) return;
     if (eyes === WORLD || !take) {
       this.#close();
       return;
@@ -125,12 +155,11 @@ export class Orders {
     this.#moment.see(node);
   }
 
-  #begin(command, title) {
-    const { eyes } = this.#moment;
+  #begin(command, title, eyes) {
     const name = eyes === WORLD ? "" : this.#run.nameOf(eyes);
     const fields = this.#fields(command, eyes);
-    this.#order = { command, node: eyes, name, take: fields.take };
-    const isPlain = /^(Kill|Pause|Resume|Restart|Remove)$/.test(title);
+    this.#order = { command, node: eyes, selected: this.#moment.eyes, name, take: fields.take };
+    const isPlain = /^(Kill|Pause|Resume|Start|Restart|Remove)$/.test(title);
     const heading = name && isPlain ? `${title} ${name}` : name ? `${name}: ${title.replace(" …", "")}` : title;
     this.#plan.replaceChildren(
       make("h3", {}, heading),
@@ -213,6 +242,9 @@ export class Orders {
   async #give() {
     const form = this.#form();
     this.#close();
+    // The effect shows in the whole cluster, and in the present.
+    this.#moment.see(WORLD);
+    this.#follow();
     try {
       await this.#server.post("/do", form);
     } catch (refused) {
@@ -257,9 +289,9 @@ export class Orders {
     this.#done.replaceChildren(...last.map((each) => this.#line(each)));
   }
 
-  #line({ t, line, state, said, planned, moved }) {
+  #line({ number, t, line, state, said, planned, moved }) {
     const when = make("time", {}, clock(t, 1000, this.#run.wall));
-    if (state !== "runs") return make("li", { className: state }, when, make("span", { title: line }, said || "Done."));
+    if (state !== "runs") return make("li", { className: state, "data-number": number }, when, make("span", { title: line }, said || "Done."));
     const bar = planned ? make("progress", { max: planned, value: moved }) : "";
     return make("li", {}, when, make("span", {}, make("code", {}, line), " … ", bar, planned ? ` ${moved} of ${planned} slots` : ""));
   }

@@ -1,6 +1,6 @@
 // The page: reads its data, and shows it.
 
-import { showAnswer, showFoot } from "hearsay/answer";
+import { showAnswer, showFindings, showFoot } from "hearsay/answer";
 import { forgetWidths, toX, widthOf } from "hearsay/axis";
 import { Beliefs } from "hearsay/beliefs";
 import { Charts, chartsOfQuestion } from "hearsay/charts";
@@ -80,7 +80,8 @@ function show(data) {
   if (!live) new WhatIf(run, moment, server, box("cluster"));
   const parts = [overview, ...pictures, cluster, beliefs];
   new Player(run, moment, events, box("transport"));
-  showAnswer(run, moment, box("answer"), toggleTheme);
+  showAnswer(run, box("answer"), toggleTheme);
+  showFindings(run, moment, box("findings"));
   showFoot(run, box("foot"));
   if (data.steps) showSteps(data.steps, box("steps"));
   const drawCursor = () => {
@@ -91,6 +92,7 @@ function show(data) {
   moment.whenChanged(drawCursor);
   const drawAll = () => {
     forgetWidths();
+    cluster.fit();
     for (const part of parts) part.draw();
     events.draw();
     legend(run, box("legend"));
@@ -107,7 +109,8 @@ function show(data) {
     drawAll();
   }).observe(box("stack"));
   live?.hear(data);
-  return (more) => {
+  new ResizeObserver(() => cluster.fit()).observe(box("answer"));
+  const add = (more) => {
     const placing = () => JSON.stringify([[...run.newcomers()], run.jvms?.map(({ nodes }) => nodes), run.ownersAt(run.end).length > 0]);
     const placed = placing();
     const hadEvents = run.events.length;
@@ -120,6 +123,7 @@ function show(data) {
     live?.hear(more);
     moment.refresh();
   };
+  return { add, setStale: (isStale) => live.setStale(isStale) };
 }
 
 function showMany(data) {
@@ -133,7 +137,9 @@ function showPlots(plots, data) {
   const toggleTheme = beginTheme(() => plots.draw());
   document.querySelector("main").hidden = true;
   box("seeds").hidden = false;
-  showAnswer(data, null, box("answer"), toggleTheme, plots.table?.());
+  showAnswer(data, box("answer"), toggleTheme, plots.table?.());
+  box("answer").after(box("findings"));
+  showFindings(data, null, box("findings"));
   showFoot(data, box("foot"));
   plots.draw();
   let width = box("seeds").clientWidth;
@@ -158,7 +164,11 @@ if (data) {
   else if (data.kind === "rules") showPlots(new Rules(data, box("seeds")), data);
   else if (data.kind !== "live") show(data);
   else {
-    let add = () => {};
-    listen((first) => (add = show({ ...data, ...first })), (more) => add(more), notice);
+    let shown;
+    const warn = (text) => {
+      notice(text);
+      shown?.setStale(Boolean(text));
+    };
+    listen((first) => (shown = show({ ...data, ...first })), (more) => shown.add(more), warn);
   }
 }

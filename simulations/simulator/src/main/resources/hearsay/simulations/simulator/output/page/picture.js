@@ -6,14 +6,14 @@ import { Discs, REFUSES } from "hearsay/discs";
 import { explained, make, put, svg } from "hearsay/dom";
 import { Flights, LONGEST_SEEN, SHAPES, STILL_SPAN, movingFlights, shortTextOf, stillFlights } from "hearsay/flights";
 import { Inspector } from "hearsay/inspector";
-import { Labels } from "hearsay/labels";
+import { Labels, Room } from "hearsay/labels";
 import { Layout } from "hearsay/layout";
 import { saysWhy, weightOf } from "hearsay/marks";
 import { CLIENT } from "hearsay/messages";
 import { Migrations } from "hearsay/migrations";
 import { whenStill } from "hearsay/moment";
 import { Boxes, Ring } from "hearsay/ring";
-import { WORLD } from "hearsay/run";
+import { WORLD, isOff } from "hearsay/run";
 import { Elections } from "hearsay/tally";
 import { Timers } from "hearsay/timers";
 
@@ -33,6 +33,8 @@ const KEY = [
   ["the ring", "The 16,384 slots with their masters. A shard keeps its colour. Hatched slots have no running master."],
   ["yellow rim", "A timeout is running out, after which the node suspects a peer or asks for votes."],
   ["✕  ‖  ≠  !", "The node is down, paused, cut off, or refuses clients."],
+  ["?", "The node is starting, does not answer or refuses the login, so its role and keys are unknown."],
+  ["≈", "The count of keys changes between two samples."],
   ["thick line", "A replica's link to its master. It is dashed once the replica knows that it is down."],
   ["●  ○", "A PING and a PONG without news. One that ends in ✕ was lost, and one that ends in ‖ is held up."],
   ["▲ and a band", "An open slot. Its source answers ASK for a key that has left, and the client then asks the target."],
@@ -93,6 +95,11 @@ export class Picture {
     moment.whenChanged((changed) => (changed.has("time") || changed.has("eyes")) && draw());
   }
 
+  /** Tells the style sheet how much of the window is above the picture. */
+  fit() {
+    this.#canvas.style.setProperty("--above", `${Math.round(this.#canvas.getBoundingClientRect().top + scrollY)}px`);
+  }
+
   /** Makes room for the nodes that there are now. */
   build() {
     this.#scene = this.#createScene();
@@ -143,7 +150,7 @@ export class Picture {
     this.#tellWhose(time, eyes);
     if (layout.hasSlots) ring.draw(run, time, eyes);
     boxes.draw(run, layout);
-    const refuses = discs.draw(time, eyes, this.#moment.eyes);
+    const refuses = discs.draw(time, eyes, this.#moment.eyes, boxes.taken);
     const timers = (eyes === WORLD && this.#timers?.at(time)) || new Map();
     discs.drawTimers(timers);
     const waits = [...timers].slice(0, 2).map(([node, { text }]) => `${run.nameOf(node)} ${text}`);
@@ -158,10 +165,10 @@ export class Picture {
   #drawOverlay() {
     const run = this.#run;
     const { time, playing, follows } = this.#moment;
-    const { layout, flights, migrations, labels } = this.#scene;
+    const { layout, discs, flights, migrations, labels } = this.#scene;
     const eyes = run.viewerAt(this.#moment.eyes, time);
     const isMoving = (playing || follows) && !REDUCED_MOTION.matches;
-    labels.clear(layout.isLarge ? [] : [CLIENT, ...run.nodes.keys()].map((node) => layout.placeOf(node)));
+    labels.clear(new Room(layout.room, discs.taken));
     migrations.draw(run, layout, labels, time, eyes);
     const tallies = this.#elections.at(time);
     for (const { candidate, label } of tallies) labels.add(label, [above(layout.placeOf(candidate))], "tally");
@@ -259,9 +266,14 @@ export class Picture {
   #tellWhose(time, viewer) {
     const { eyes } = this.#moment;
     const name = this.#run.nameOf(eyes);
-    let text = `This is the ${this.#run.logStart ? "state that the logs show" : "actual state"}. Click a node to see its view, or a message to read it.`;
-    if (viewer !== WORLD) text = this.#run.selfAt(viewer, time)?.condition === "paused" ? `${name} is paused: this is its last view.` : `The cluster as ${name} sees it.`;
-    else if (eyes !== WORLD) text = `${name} is down and has no view: this is the actual state.`;
+    const unseen = this.#run.unseenAt(time).length;
+    let state = this.#run.logStart ? "the state that the logs show" : "the actual state";
+    if (unseen > 0) state = unseen < this.#run.nodes.length ? "the state of the nodes that answer" : "what the nodes have last reported";
+    const self = eyes === WORLD ? null : this.#run.selfAt(eyes, time);
+    let text = `This is ${state}. Click a node to see its view, or a message to read it.`;
+    if (this.#run.isStale) text = `This is how it was at ${clock(time, 1000, this.#run.wall)}. The present state is unknown.`;
+    else if (viewer !== WORLD) text = self?.condition === "up" ? `The cluster as ${name} sees it.` : `${name} ${self?.condition === "paused" ? "is paused" : "does not answer"}: this is its last view.`;
+    else if (self) text = `${name} ${isOff(self) ? "is down and has no view" : "keeps no view of the others"}: this is ${state}.`;
     put(this.#whose, "textContent", text);
     if (viewer === WORLD) this.#back.remove();
     else if (!this.#back.isConnected) this.#whose.after(" ", this.#back);

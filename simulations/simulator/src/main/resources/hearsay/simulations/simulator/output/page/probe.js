@@ -6,6 +6,8 @@ import { colours, shardColour } from "hearsay/theme";
 
 const MOST_LINES = 8;
 const SAME_FAILURE_MS = 1000;
+const MOST_NAMED = 6;
+const UNCHECKED = "The writes of the console and of other clients are not checked.";
 
 // Adds it to the run, in the shape in which a simulated run has it.
 export function takeIn(run, { every, from, first, shards, nodes, lost }) {
@@ -21,6 +23,7 @@ export function takeIn(run, { every, from, first, shards, nodes, lost }) {
     mine.name = shard.name;
     mine.outages = shard.outages;
     mine.isOut = shard.isOut;
+    mine.isUnknown = shard.isUnknown;
   });
   for (const [name, { done, longest }] of Object.entries(nodes)) {
     if (!run.served.has(name)) run.served.set(name, { done: [], longest: [] });
@@ -79,18 +82,36 @@ function longestOfLastFailure(shards) {
   return longest;
 }
 
+const listed = (nodes) => (nodes.length > MOST_NAMED ? `${nodes.length} nodes` : nodes.map(({ name }) => name).join(", "));
+
+function sayWhoIsUnseen(run) {
+  const those = (condition) => run.unseenAt(run.end).filter(({ number }) => run.selfAt(number, run.end).condition === condition);
+  const [locked, silent] = [those("locked"), those("silent")];
+  const says = [];
+  if (locked.length) says.push(`The page cannot log in to ${listed(locked)}.`, "Restore the password with which the nodes were launched.");
+  if (silent.length) says.push(`The page gets no answer from ${listed(silent)}.`);
+  return says;
+}
+
+function sayWhetherServed(shards, lasting) {
+  const length = ({ outages }) => outages.at(-1)[1] - outages.at(-1)[0];
+  const out = shards.filter((shard) => shard.isOut);
+  if (out.length > 1 && out.length === shards.length) return [`No client can write anything, for ${lasting(Math.max(...out.map(length)))} now.`];
+  const says = out.map((shard) => `${named(shard)} cannot be written for ${lasting(length(shard))} now.`);
+  if (shards.some((shard) => shard.isUnknown)) says.push("It is unknown whether all clients are served.");
+  return says.length ? says : ["Clients are served."];
+}
+
 // How it is now, in sentences for somebody who has just opened the page.
 export function sayHowItIs(run, { clock, lasting }) {
+  const says = sayWhoIsUnseen(run);
   const shards = (run.shards ?? []).filter(({ name }) => name);
-  if (shards.length === 0) return [];
-  const out = shards.filter((shard) => shard.isOut && shard.outages.length);
-  const waited = Math.max(0, ...out.map((shard) => shard.outages.at(-1)[1] - shard.outages.at(-1)[0]));
-  if (out.length > 1 && out.length === shards.length) return [`No client can write anything, for ${lasting(waited)} now.`];
-  const says = out.map((shard) => `${named(shard)} cannot be written for ${lasting(shard.outages.at(-1)[1] - shard.outages.at(-1)[0])} now.`);
-  if (out.length === 0) says.push("Clients are served.");
+  if (shards.length === 0) return says;
+  says.push(...sayWhetherServed(shards, lasting));
   const last = longestOfLastFailure(shards);
   if (last) says.push(`${named(last.shard)} could not be written for ${lasting(last.to - last.from)}, until ${clock(last.to, 1000, run.wall)}.`);
-  if (run.lost.length > 0) says.push(`${run.lost.length} acknowledged ${run.lost.length === 1 ? "write was" : "writes were"} lost.`);
-  else if (last) says.push("Nothing that was acknowledged was lost.");
+  const count = run.lost.length;
+  if (count > 0) says.push(`The page's own client has lost ${count} acknowledged ${count === 1 ? "write" : "writes"}.`, UNCHECKED);
+  else if (last && !shards.some((shard) => shard.isOut || shard.isUnknown)) says.push("The page's own client has not missed a write so far.", UNCHECKED);
   return says;
 }

@@ -1,16 +1,19 @@
 // The ring of slots, and the boxes around the nodes of a JVM, a machine or a zone.
 
 import { svg } from "hearsay/dom";
-import { RING, SLOT_COUNT, angleOf, arc, boxesOf } from "hearsay/layout";
-import { WORLD, isOff } from "hearsay/run";
+import { textWidth } from "hearsay/labels";
+import { FULL_CIRCLE, RING, SLOT_COUNT, angleOf, arc, boxesOf, pointAt } from "hearsay/layout";
+import { WORLD, isOff, isUnseen } from "hearsay/run";
 import { shardColour, textOn } from "hearsay/theme";
 
 /** @typedef {import("hearsay/run").Run} Run */
 /** @typedef {import("hearsay/layout").Layout} Layout */
 /** @typedef {{first: number, last: number, node: number}} Stretch */
+/** @typedef {{middle: number, width: number}} Span two angles */
 
 const WIDTH = 24;
-const LETTER_WIDTH = 7.4;
+const FONT_SIZE = 13;
+const OUTSIDE = RING + WIDTH / 2 + 11;
 
 // A single slot is drawn as wide as this angle.
 const NARROWEST = 0.016;
@@ -69,7 +72,9 @@ export class Ring {
     if (key === this.#drawn) return;
     this.#drawn = key;
     const widestFirst = stretchesOf(owners).sort((a, b) => b.last - b.first - (a.last - a.first));
-    this.element.replaceChildren(...widestFirst.map((stretch) => drawStretch(run, stretch, time, eyes)));
+    /** @type {Span[]} */
+    const labelled = [];
+    this.element.replaceChildren(...widestFirst.map((stretch) => drawStretch(run, stretch, time, eyes, labelled)));
   }
 }
 
@@ -78,31 +83,46 @@ export class Ring {
  * @param {Stretch} stretch
  * @param {number} time
  * @param {number} eyes
+ * @param {Span[]} labelled the labels outside the ring so far, to which this one's is added
  */
-function drawStretch(run, { first, last, node }, time, eyes) {
+function drawStretch(run, { first, last, node }, time, eyes, labelled) {
   const self = node === WORLD ? null : run.selfAt(node, time);
   const isPaused = eyes === WORLD && self?.condition === "paused";
   const slots = first === last ? `${first}` : `${first}-${last}`;
-  const owner = self ? `${run.nameOf(node)}${isPaused ? " (paused)" : ""}` : "no master";
+  const isOld = eyes === WORLD && self !== null && isUnseen(self);
+  const owner = !self ? "no master" : isOld ? `was ${run.nameOf(node)}` : `${run.nameOf(node)}${isPaused ? " (paused)" : ""}`;
   const middle = angleOf((first + last + 1) / 2);
   const width = Math.max(NARROWEST, angleOf(last + 1) - angleOf(first) - 0.008);
   const colour = shardColour(self?.shard);
   const path = arc(RING, middle - width / 2, middle + width / 2);
   const group = svg(
     "g",
-    { class: !self ? "unserved" : isPaused ? "paused" : "served", "data-slots": slots, "data-owner": self ? run.nameOf(node) : "" },
+    { class: !self ? "unserved" : isOld ? "unknown" : isPaused ? "paused" : "served", "data-slots": slots, "data-owner": self && !isOld ? run.nameOf(node) : "" },
     svg("title", {}, `${first === last ? "slot" : "slots"} ${slots}: ${owner}`),
     svg("path", { class: "slots", d: path, stroke: self ? colour : "url(#hatching)", "stroke-width": WIDTH }),
   );
-  const fits = (/** @type {string} */ text) => text.length * LETTER_WIDTH < width * RING;
-  const inside = [`slots ${slots}: ${owner}`, `${slots}: ${owner}`].find(fits);
-  if (inside) group.append(...textAlong(inside, RING, middle, self && !isPaused ? { fill: textOn(colour) } : { class: "outlined" }));
-  else if (run.nodes.length <= 20 || !self) group.append(...textAlong(`${slots}: ${owner}`, RING + WIDTH / 2 + 11, middle, { class: "outlined" }));
+  const angleOfText = (/** @type {string} */ text, /** @type {number} */ radius) => (textWidth(text, FONT_SIZE) + 10) / radius;
+  const inside = [`slots ${slots}: ${owner}`, `${slots}: ${owner}`].find((text) => angleOfText(text, RING) < width);
+  if (inside) {
+    const half = angleOfText(inside, RING) / 2;
+    if (!self) group.append(svg("path", { class: "plate", d: arc(RING, middle - half, middle + half) }));
+    group.append(...textAlong(inside, RING, middle, self && !isPaused && !isOld ? { fill: textOn(colour) } : { class: "plain" }));
+  } else if (run.nodes.length <= 20 || !self) {
+    // A stretch whose label would cover that of a wider one has only its title.
+    const span = { middle, width: angleOfText(`${slots}: ${owner}`, OUTSIDE) };
+    const covers = (/** @type {Span} */ other) => 2 * Math.min(Math.abs(middle - other.middle), FULL_CIRCLE - Math.abs(middle - other.middle)) < span.width + other.width;
+    if (!labelled.some(covers)) {
+      labelled.push(span);
+      group.append(...textAlong(`${slots}: ${owner}`, OUTSIDE, middle, { class: "plain" }));
+    }
+  }
   return group;
 }
 
 export class Boxes {
   element = svg("g", { class: "boxes" });
+  /** @type {import("hearsay/labels").Area[]} what their names take */
+  taken = [];
   #drawn = "";
 
   /**
@@ -116,7 +136,8 @@ export class Boxes {
     if (key === this.#drawn) return;
     this.#drawn = key;
     const depth = Math.max(0, ...boxes.map(({ level }) => level));
-    this.element.replaceChildren(...boxes.map((box) => drawBox(box, depth - box.level, layout)));
+    this.taken = [];
+    this.element.replaceChildren(...boxes.map((box) => drawBox(box, depth - box.level, layout, this.taken)));
   }
 }
 
@@ -124,20 +145,26 @@ export class Boxes {
  * @param {import("hearsay/layout").Box} box
  * @param {number} innerLevels
  * @param {Layout} layout
+ * @param {import("hearsay/labels").Area[]} taken gets the areas of the name
  */
-function drawBox({ name, title, nodes, level }, innerLevels, layout) {
+function drawBox({ name, title, nodes, level }, innerLevels, layout, taken) {
   const angles = nodes.map((node) => layout.placeOf(node).angle);
   const [from, to] = [Math.min(...angles), Math.max(...angles) + 0.001];
   const half = (layout.isLarge ? 2.3 * layout.radius + 3 : layout.radius + 22) + 9 * innerLevels;
   const path = arc(layout.orbit, from, to);
   const distance = layout.orbit + (level === 0 ? half + 10 : -half - 19);
-  const hasRoom = !layout.isLarge || (to - from) * distance > name.length * LETTER_WIDTH;
+  const room = (to - from + layout.step) * distance;
+  let shown = name;
+  while (shown.length > 2 && textWidth(shown) > room) shown = `${shown.slice(0, -2)}…`;
+  const hasRoom = shown === name || !layout.isLarge;
+  const length = hasRoom ? textWidth(shown) : 0;
+  for (let along = 4; along < length + 4; along += 8) taken.push({ ...pointAt((from + to) / 2 + (along - length / 2) / distance, distance), width: 14, height: 14 });
   return svg(
     "g",
     { class: `box level-${level}` },
-    svg("title", {}, title || name),
+    svg("title", {}, `${name} ${title}`.trim()),
     svg("path", { class: "edge", d: path, "stroke-width": 2 * half + 3 }),
     svg("path", { class: "inside", d: path, "stroke-width": 2 * half }),
-    ...(hasRoom ? textAlong(name, distance, (from + to) / 2, {}) : []),
+    ...(hasRoom ? textAlong(shown, distance, (from + to) / 2, {}) : []),
   );
 }

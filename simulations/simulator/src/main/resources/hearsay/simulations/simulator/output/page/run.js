@@ -10,6 +10,10 @@ export const WORLD = -1;
 // Whether a node's process was ended, or the node has left the cluster.
 export const isOff = ({ condition }) => condition === "down" || condition === "removed";
 
+// Why nothing is known of a node that runs. Its last role, slots and keys may no longer be true.
+export const UNSEEN = { starting: "starting", silent: "no answer", locked: "login refused" };
+export const isUnseen = ({ condition }) => Object.hasOwn(UNSEEN, condition);
+
 // The last row whose time is not after `time`, -1 if all are later. Rows begin with their time, or have it at `place`.
 export function lastUpTo(rows, time, place = 0) {
   let low = 0;
@@ -82,8 +86,8 @@ export class Run {
     }
     for (const row of more.events ?? []) this.#addEvent(row);
     this.#cuts.sort((a, b) => a[0] - b[0]);
-    for (const [time, node, keyCount, open] of more.holdings ?? [])
-      this.#holdingsOf[node].push([time, { keyCount, openSlots: open.map(([slots, peer, imports]) => ({ slots, peer, isImport: imports === 1 })) }]);
+    for (const [time, node, keyCount, open, since] of more.holdings ?? [])
+      this.#holdingsOf[node].push([time, { keyCount, since, openSlots: open.map(([slots, peer, imports]) => ({ slots, peer, isImport: imports === 1 })) }]);
     if (more.periods) this.periods = more.periods.map(([from, until, node, state, text]) => ({ from, until: until ?? Infinity, node, state, text }));
     this.messages.add(more);
     this.recording = more.recording ?? this.recording;
@@ -121,10 +125,12 @@ export class Run {
     return this.messages.notableWithin(from, to).filter((message) => message.from >= 0 && message.to >= 0 && !message.isLost);
   }
 
-  // The keys and the open slots of a node at that time, undefined if they are unknown.
+  // The keys and the open slots of a node at that time, undefined if they are unknown. Between two samples that differ,
+  // the count is rough.
   holdingsAt(node, time) {
     const rows = this.#holdingsOf[node];
-    return rows[lastUpTo(rows, time)]?.[1];
+    const at = lastUpTo(rows, time);
+    return at < 0 ? undefined : { ...rows[at][1], isRough: time > rows[at + 1]?.[1].since };
   }
 
   // The states of the timeline that hold at that time.
@@ -159,16 +165,21 @@ export class Run {
     return rows[lastUpTo(rows, time)]?.[1] ?? rows[0]?.[1] ?? null;
   }
 
-  // Through whose eyes the cluster can be seen at that time: a process that has ended sees nothing.
+  // Through whose eyes the cluster can be seen at that time: a process that has ended sees nothing, and a server
+  // without cluster mode keeps no view of others.
   viewerAt(eyes, time) {
     const self = eyes === WORLD ? null : this.selfAt(eyes, time);
-    return self && isOff(self) ? WORLD : eyes;
+    return self && (isOff(self) || !this.believes(eyes)) ? WORLD : eyes;
   }
 
   // How many bytes of what its master has written a replica does not have at that time, roughly.
   lagAt(node, time) {
     const rows = this.lagsOf[node];
     return rows[lastUpTo(rows, time)]?.[1] ?? 0;
+  }
+
+  unseenAt(time) {
+    return this.nodes.filter(({ number }) => isUnseen(this.selfAt(number, time) ?? {}));
   }
 
   isCutAt(node, time) {

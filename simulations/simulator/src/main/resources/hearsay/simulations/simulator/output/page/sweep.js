@@ -45,7 +45,9 @@ export class Sweep {
     const [headings = [], ...settings] = this.data.overall.table;
     const rows = settings.map(rowOf);
     this.data.decision.rows.forEach(({ worst, worstRun }, i) => rows[i]?.append(make("td", {}, this.button(worst, worstRun))));
-    return make("table", { className: "decision" }, headingRow([...headings.map(({ text }) => text), "worst run"]), ...rows);
+    const titles = [...headings.map(({ text }) => text), "worst run"];
+    for (const { cells } of rows) for (const cell of cells) cell.dataset["heading"] = titles[cell.cellIndex];
+    return make("table", { className: "decision settings" }, headingRow(titles), ...rows);
   }
 
   /** @param {Plot} data */

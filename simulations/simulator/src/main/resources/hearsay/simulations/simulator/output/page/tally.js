@@ -10,6 +10,9 @@ const AFTERMATH = 500;
 // A replica waits for its votes for two node timeouts, but at least this long.
 const SHORTEST_WAIT = 2000;
 
+// The votes of an epoch of Sentinels are looked for this many milliseconds before an election.
+const LONGEST_EPOCH = 60000;
+const VOTED = ["votes", "sentinel-votes"];
 const WON = ["elected", "sentinel-elected"];
 const ENDED = ["crash", "power-cut", "ended", "follows", "sentinel-switches", "sentinel-gives-up", "is-overtaken"];
 const MOST_NAMED = 5;
@@ -67,18 +70,28 @@ export class Elections {
     if (isSentinel) granted.add(candidate);
     /** @type {Map<number, string>} */
     const refusals = new Map(answers.filter((each) => !granted.has(each.from)).map((each) => [each.from, `it votes for ${run.nameOf(each.content.about[0])}`]));
-    for (let at = run.eventAt(time); at >= 0 && run.events[at].time >= from; at--) {
+    const areMessagesSeen = Boolean(run.recording?.isSeen) && !run.recording?.unseenCount;
+    /** @type {number[]} */
+    const pending = [];
+    // A Sentinel may have given its vote of this epoch away before the candidate stood.
+    for (let at = run.eventAt(time); at >= 0 && run.events[at].time >= (isSentinel ? from - LONGEST_EPOCH : from); at--) {
       const { node, word, text, details } = run.events[at];
-      if (word === "refuses-vote" && details["candidate"] === run.nodes[candidate].port) refusals.set(node, text.slice(text.indexOf(":") + 2));
+      const isForCandidate = details["candidate"] === run.nodes[candidate].port;
+      if (word === "refuses-vote" && isForCandidate) refusals.set(node, text.slice(text.indexOf(":") + 2));
+      if (!VOTED.includes(word) || String(details["epoch"]) !== epoch || granted.has(node) || refusals.has(node)) continue;
+      if (!isForCandidate) refusals.set(node, `it votes for ${run.nameOf(run.numberOf(String(details["candidate"])))}`);
+      else if (areMessagesSeen) pending.push(node);
+      else granted.add(node);
     }
-    const silent = voters.filter((node) => !granted.has(node) && !refusals.has(node));
+    const silent = voters.filter((node) => !granted.has(node) && !refusals.has(node) && !pending.includes(node));
     const score = isSentinel || voters.length === 0 ? `${granted.size} ${granted.size === 1 ? "vote" : "votes"}` : `${granted.size} of ${Math.floor(voters.length / 2) + 1} votes`;
-    const marks = voters.length > 9 ? "" : `${"✓".repeat(granted.size)}${"✕".repeat(refusals.size)}${"·".repeat(silent.length)} `;
+    const marks = voters.length > 9 ? "" : `${"✓".repeat(granted.size)}${"✕".repeat(refusals.size)}${"·".repeat(silent.length + pending.length)} `;
     const parts = [
       isSentinel || voters.length === 0 || time >= won ? "" : `It needs ${Math.floor(voters.length / 2) + 1} of the ${voters.length} masters.`,
       granted.size ? `Votes from ${this.#list([...granted])}.` : "",
       ...[...refusals].slice(0, 3).map(([node, reason]) => `${run.nameOf(node)} refuses: ${reason}.`),
-      silent.length ? `No answer from ${this.#list(silent)}.` : "",
+      pending.length ? `Granted, but not arrived: ${this.#list(pending)}.` : "",
+      silent.length ? `${areMessagesSeen ? "No answer from" : "No vote is in the log of"} ${this.#list(silent)}.` : "",
     ];
     const state = time >= won ? "has won the election" : "stands for election";
     return { candidate, label: `${marks}${time >= won ? "elected" : score}`, sentence: `${run.nameOf(candidate)} ${state} in epoch ${epoch}. ${parts.filter(Boolean).join(" ")}` };

@@ -6,16 +6,31 @@ import { make } from "hearsay/dom";
 /** @typedef {{ tone: string, label: string, reason: string, table: Cell[][], timeline?: string[], happened: string[], clients: string[], advice: string[], warnings: string[], differences: string[], details: string[] }} Answer */
 /** @typedef {{ name: string, verdict: string, says: string, text?: string }} Invariant */
 
+/** @type {WeakMap<Answer, HTMLElement>} */
+const WARNINGS = new WeakMap();
+
+/** @typedef {{ count: number, setting: string, tone: string, label: string, reason: string }} Group */
+
 /**
- * @param {{ overall: Answer, invariants?: Invariant[] }} data
+ * @param {{ overall: Answer, group?: Group }} data a group is the runs of which this is one
  * @param {Node | string} table replaces the table of limits on a page that has a richer one
  */
-export function answerOf({ overall, invariants = [] }, table = limitsOf(overall)) {
+export function verdictOf({ overall, group }, table = limitsOf(overall)) {
+  const ofGroup = group?.label && group.count > 1 ? make("p", { className: `group ${group.tone}` }, `All ${group.count} runs${group.setting && ` with ${group.setting}`}: `, make("strong", {}, `${group.label}: `), group.reason) : "";
+  return make("div", { className: "overall" }, headline(overall), ofGroup, table);
+}
+
+/**
+ * @param {{ overall: Answer, invariants?: Invariant[] }} data
+ * @param {boolean} opensTimeline
+ */
+export function findingsOf({ overall, invariants = [] }, opensTimeline) {
   const warnings = make("div", { className: "warnings" }, ...paragraphs(overall.warnings));
+  WARNINGS.set(overall, warnings);
   const violations = invariants.filter((invariant) => invariant.verdict === "violated" && invariant.name !== "steps").map((invariant) => `Violation of ${invariant.name}: ${(invariant.text ?? invariant.says).split("\n")[0]}`);
-  const findings = make("div", { className: "findings" }, ...section("What happened", [...violations, ...overall.happened], timelineOf(overall)), ...section("What the clients saw", overall.clients));
+  const findings = make("div", { className: "findings" }, ...section("What happened", [...violations, ...overall.happened], timelineOf(overall, opensTimeline)), ...section("What the clients saw", overall.clients));
   const advice = make("div", { className: "advice" }, ...paragraphs(overall.advice));
-  return make("div", { className: "overall" }, headline(overall, warnings), table, findings, advice, warnings);
+  return make("div", { className: "overall" }, findings, advice, warnings);
 }
 
 /**
@@ -32,13 +47,13 @@ export function rowOf(cells) {
 }
 
 /**
- * A long table can push the warnings off the screen, so the headline counts them.
+ * The warnings are below the picture, so the headline counts them.
  * @param {Answer} answer
- * @param {HTMLElement} warnings
  */
-function headline({ tone, label, reason }, warnings) {
-  const count = warnings.childElementCount;
-  const link = count ? make("button", { type: "button", onclick: () => warnings.scrollIntoView({ block: "nearest" }) }, count === 1 ? "1 warning" : `${count} warnings`) : "";
+function headline(answer) {
+  const { tone, label, reason } = answer;
+  const count = answer.warnings.length;
+  const link = count ? make("button", { type: "button", onclick: () => WARNINGS.get(answer)?.scrollIntoView({ block: "nearest" }) }, count === 1 ? "1 warning" : `${count} warnings`) : "";
   return make("div", { className: `headline ${tone}` }, make("p", {}, make("strong", {}, label && `${label}: `), reason), link);
 }
 
@@ -52,10 +67,11 @@ function limitsOf({ table }) {
 
 /**
  * @param {Answer} answer
+ * @param {boolean} open
  * @returns {Node[]}
  */
-function timelineOf({ timeline = [] }) {
-  return timeline.length ? [make("details", { className: "course" }, make("summary", {}, "The timeline"), make("pre", {}, timeline.join("\n")))] : [];
+function timelineOf({ timeline = [] }, open) {
+  return timeline.length ? [make("details", { className: "course", open }, make("summary", {}, "The timeline"), make("pre", {}, timeline.join("\n")))] : [];
 }
 
 /**

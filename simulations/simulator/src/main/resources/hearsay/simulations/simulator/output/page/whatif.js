@@ -27,7 +27,8 @@ export class WhatIf {
     this.#server = server;
     box.append(this.#box);
     if (!run.palette) {
-      if (run.command?.includes(" sim ")) this.#box.append(make("p", { className: "hint" }, "To ask a node at this moment, or to try another fault: ", make("code", {}, `${run.command} --watch`)));
+      const watch = run.command?.includes(" --watch ") ? run.command : `${run.command} --watch`;
+      if (run.command?.includes(" sim ")) this.#box.append(make("p", { className: "hint" }, "To ask a node at this moment, or to try another fault: ", make("code", {}, watch)));
       return;
     }
     for (const [i, offer] of run.palette.entries()) this.#fault.append(make("option", { value: i }, offer.title));
@@ -41,7 +42,7 @@ export class WhatIf {
     moment.whenChanged((changed) => {
       if (changed.has("time")) this.draw();
       // The node that the reader has clicked is the one that is meant.
-      if (!changed.has("eyes") || moment.eyes === WORLD || this.#offer.aim) return;
+      if (!changed.has("eyes") || moment.eyes === WORLD) return;
       this.#target.value = run.nodes[moment.eyes].port;
       this.#isAimed = true;
     });
@@ -59,8 +60,8 @@ export class WhatIf {
     const { time } = this.#moment;
     const isUp = (node) => this.#run.selfAt(node, time)?.condition === "up";
     const heir = this.#run.events.find((event) => event.time > time && event.word === "elected" && isUp(event.node));
-    const master = this.#run.ownersAt(time).find(({ node }) => isUp(node));
-    return this.#run.nodes[heir?.node ?? master?.node ?? 0].port;
+    const master = this.#run.nodes.find(({ number }) => isUp(number) && this.#run.selfAt(number, time).role === "master");
+    return this.#run.nodes[heir?.node ?? master?.number ?? 0].port;
   }
 
   get #offer() {
@@ -69,8 +70,8 @@ export class WhatIf {
 
   #choose() {
     const offer = this.#offer;
-    const targets = this.#run.nodes.filter((node) => node.kind === "node").map((node) => [node.port, node.name]);
-    targets.push(["master of slot 0", "the master of slot 0"], ["any replica", "any replica"]);
+    const targets = this.#run.nodes.map((node) => [node.port, node.kind === "sentinel" ? `Sentinel ${node.name}` : node.name]);
+    targets.push(["master of slot 0", this.#run.ownersAt(this.#run.begin).length ? "the master of slot 0" : "the master"], ["any replica", "any replica"]);
     if (offer.aim) targets.unshift([offer.aim, offer.aim === "all" ? "all nodes" : offer.aim]);
     const before = this.#target.value;
     this.#target.replaceChildren(...targets.map(([value, text]) => make("option", { value }, text)));
@@ -98,7 +99,7 @@ export class WhatIf {
     this.#says.textContent = "Rerunning the same seed …";
     try {
       const { see } = await this.#server.post("/branch", fields);
-      location.assign(`${see}#t=${(this.#moment.time / 1000).toFixed(6)}`);
+      location.assign(see);
     } catch (refused) {
       this.#says.className = "refused";
       this.#says.textContent = refused.message;
