@@ -460,6 +460,11 @@
         <artifactId>selenium-chrome-driver</artifactId>
         <version>${selenium.version}</version>
       </dependency>
+      <dependency>
+        <groupId>org.seleniumhq.selenium</groupId>
+        <artifactId>selenium-firefox-driver</artifactId>
+        <version>${selenium.version}</version>
+      </dependency>
       <!-- Unmodified clients, for tests and experiments. -->
       <dependency>
         <groupId>com.github.erosb</groupId>

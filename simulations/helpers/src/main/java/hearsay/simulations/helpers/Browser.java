@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.Keys;
@@ -24,7 +25,12 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.chromium.HasCdp;
+import org.openqa.selenium.firefox.FirefoxDriver;
+import org.openqa.selenium.firefox.FirefoxOptions;
+import org.openqa.selenium.firefox.GeckoDriverService;
 import org.openqa.selenium.interactions.Actions;
+import org.openqa.selenium.remote.RemoteWebDriver;
 
 /// Drives Chromium for tests of the web pages. Needs Debian's packages `chromium` and
 /// `chromium-driver` on the PATH; without them the test is skipped with a message, or fails in CI.
@@ -42,25 +48,42 @@ public final class Browser implements AutoCloseable {
     /// Selenium would choose any port without a listener, even one that is reserved for a node.
     private final int driverPort = FreePorts.reserve();
 
-    private final ChromeDriver driver;
+    private final RemoteWebDriver driver;
 
-    private Browser(Path browser, Path driverPath) {
-        var options = new ChromeOptions();
-        options.setBinary(browser.toFile());
-        options.addArguments("--headless=new", "--no-sandbox", "--window-size=1440,1000");
-        options.addArguments("--disable-dev-shm-usage", "--disable-gpu");
-        var service =
-                new ChromeDriverService.Builder()
-                        .usingDriverExecutable(driverPath.toFile())
-                        .usingPort(driverPort)
-                        .build();
-        driver = new ChromeDriver(service, options);
+    private Browser(IntFunction<RemoteWebDriver> driverOnPort) {
+        driver = driverOnPort.apply(driverPort);
         driver.manage().timeouts().implicitlyWait(TIMEOUT);
     }
 
     public static Browser start() {
-        return new Browser(
-                ExternalTools.require("chromium"), ExternalTools.require("chromedriver"));
+        var options = new ChromeOptions();
+        options.setBinary(ExternalTools.require("chromium").toFile());
+        options.addArguments("--headless=new", "--no-sandbox", "--window-size=1440,1000");
+        options.addArguments("--disable-dev-shm-usage", "--disable-gpu");
+        var service =
+                new ChromeDriverService.Builder()
+                        .usingDriverExecutable(ExternalTools.require("chromedriver").toFile());
+        return new Browser(port -> new ChromeDriver(service.usingPort(port).build(), options));
+    }
+
+    /// Needs `firefox-esr` and `geckodriver` on the PATH. It cannot emulate a screen, drag, or film
+    /// an element.
+    public static Browser startFirefox() {
+        var options = new FirefoxOptions();
+        options.setBinary(ExternalTools.require("firefox-esr"));
+        options.addArguments("-headless", "--width=1440", "--height=1000");
+        var service =
+                new GeckoDriverService.Builder()
+                        .usingDriverExecutable(ExternalTools.require("geckodriver").toFile());
+        return new Browser(port -> new FirefoxDriver(service.usingPort(port).build(), options));
+    }
+
+    private Map<String, Object> executeCdpCommand(String command, Map<String, Object> parameters) {
+        return ((HasCdp) driver).executeCdpCommand(command, parameters);
+    }
+
+    public void reload() {
+        driver.navigate().refresh();
     }
 
     /// Loads the page from scratch, even if only the fragment differs from the current URL.
@@ -91,7 +114,7 @@ public final class Browser implements AutoCloseable {
                         pixelRatio,
                         "mobile",
                         false);
-        driver.executeCdpCommand("Emulation.setDeviceMetricsOverride", screen);
+        executeCdpCommand("Emulation.setDeviceMetricsOverride", screen);
     }
 
     public String currentUrl() {
@@ -146,8 +169,8 @@ public final class Browser implements AutoCloseable {
                                 + "return [left, top + Math.min(height, innerHeight / 2) / 2, width].join()");
         double[] box =
                 Arrays.stream(location.split(",", -1)).mapToDouble(Double::parseDouble).toArray();
-        driver.executeCdpCommand("Performance.setTimeDomain", Map.of("timeDomain", "threadTicks"));
-        driver.executeCdpCommand("Performance.enable", Map.of());
+        executeCdpCommand("Performance.setTimeDomain", Map.of("timeDomain", "threadTicks"));
+        executeCdpCommand("Performance.enable", Map.of());
         dispatchMouseEvent("mousePressed", box[0] + box[2] * fromFraction, box[1]);
         List<FrameCpuTime> frames = new ArrayList<>();
         FrameCpuTime before = readCpuTime();
@@ -156,19 +179,19 @@ public final class Browser implements AutoCloseable {
                     "mouseMoved",
                     box[0] + box[2] * (fromFraction + (toFraction - fromFraction) * i / steps),
                     box[1]);
-            driver.executeCdpCommand("Runtime.evaluate", AWAIT_FRAME_PARAMS);
+            executeCdpCommand("Runtime.evaluate", AWAIT_FRAME_PARAMS);
             FrameCpuTime now = readCpuTime();
             frames.add(now.minus(before));
             before = now;
         }
         dispatchMouseEvent("mouseReleased", box[0] + box[2] * toFraction, box[1]);
-        driver.executeCdpCommand("Performance.disable", Map.of());
+        executeCdpCommand("Performance.disable", Map.of());
         return frames;
     }
 
     /// Returns the cumulative CPU time of the page.
     private FrameCpuTime readCpuTime() {
-        Map<String, Object> response = driver.executeCdpCommand("Performance.getMetrics", Map.of());
+        Map<String, Object> response = executeCdpCommand("Performance.getMetrics", Map.of());
         Map<String, Double> millis = new HashMap<>();
         if (response.get("metrics") instanceof List<?> metrics)
             for (Object item : metrics)
@@ -181,7 +204,7 @@ public final class Browser implements AutoCloseable {
     }
 
     private void dispatchMouseEvent(String eventType, double x, double y) {
-        driver.executeCdpCommand(
+        executeCdpCommand(
                 "Input.dispatchMouseEvent",
                 Map.of(
                         "type",
@@ -264,7 +287,7 @@ public final class Browser implements AutoCloseable {
     /// Saves a screenshot as WebP, which takes about a third of the space.
     public void saveWebpScreenshot(Path file) throws IOException {
         Map<String, Object> screenshot =
-                driver.executeCdpCommand(
+                executeCdpCommand(
                         "Page.captureScreenshot", Map.of("format", "webp", "quality", 80));
         Files.write(file, Base64.getDecoder().decode(String.valueOf(screenshot.get("data"))));
     }
@@ -285,7 +308,7 @@ public final class Browser implements AutoCloseable {
                         "scale",
                         1);
         Map<String, Object> screenshot =
-                driver.executeCdpCommand(
+                executeCdpCommand(
                         "Page.captureScreenshot", Map.of("clip", clip, "optimizeForSpeed", true));
         Files.write(file, Base64.getDecoder().decode(String.valueOf(screenshot.get("data"))));
     }

@@ -13,6 +13,7 @@ import hearsay.tiers.Soak;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -21,6 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.args.ClientType;
+import redis.clients.jedis.params.ClientKillParams;
 
 @DisplayName("The web page of a running cluster")
 class WatchPageIT {
@@ -34,7 +37,7 @@ class WatchPageIT {
             }).observe(document.body, { childList: true, subtree: true });
             """;
 
-    private static final int FIRST_PORT = FreePorts.reserveRangeWithBuses(70);
+    private static final int FIRST_PORT = FreePorts.reserveRangeWithBuses(80);
     private static final int HEARSAY_PORT = FIRST_PORT + 30;
 
     /// A script that waits until the operations chart shows a nonzero value.
@@ -110,6 +113,45 @@ class WatchPageIT {
                     browser.clickText("Now");
                     hearsay.require("kill %s", port + 4);
                     browser.awaitText(".ring .unserved title", "slots 0-599: no master");
+                });
+    }
+
+    /// The probes' connections are closed, as they are when their master fails.
+    @Test
+    void nodes_that_refuse_the_login_or_hang_are_drawn_as_that_and_without_an_outage()
+            throws Exception {
+        int port = FIRST_PORT + 70;
+        withPage(
+                port,
+                List.of("--cluster", "no", "--replicas", "1", "--enable-debug-command", "yes"),
+                (browser, cluster) -> {
+                    browser.awaitText("#answer .sentences", "Clients are served.");
+                    try (var master = new Jedis("127.0.0.1", port, 60_000);
+                            var replica = new Jedis("127.0.0.1", port + 1, 60_000)) {
+                        master.configSet("requirepass", "secret");
+                        master.clientKill(new ClientKillParams().type(ClientType.NORMAL));
+                        browser.awaitText("#answer .sentences", "cannot log in to " + port);
+                        browser.awaitText(
+                                "#answer .sentences",
+                                "It is unknown whether all clients are served.");
+                        assertThat(DrawnState.read(browser).discs().get("" + port))
+                                .isEqualTo(new DrawnState.Disc("", "", "", "login refused"));
+                        assertThat(browser.text("#cluster .whose")).doesNotContain("actual state");
+
+                        replica.getConnection()
+                                .sendCommand(
+                                        () -> "DEBUG".getBytes(StandardCharsets.UTF_8),
+                                        "SLEEP",
+                                        "600");
+                        replica.getConnection().getMany(0);
+                        browser.awaitText("#cluster .node .below", "no answer");
+                        assertThat(browser.text("#answer .sentences")).doesNotContain("be written");
+
+                        master.configSet("requirepass", "");
+                        browser.awaitText("#answer .sentences", "Clients are served.");
+                        replica.getConnection().disconnect();
+                        new ClusterCommands(cluster.directory()).require("kill %s", port + 1);
+                    }
                 });
     }
 
@@ -274,6 +316,7 @@ return new Promise(done => new EventSource('/events' + location.search).addEvent
         browser.awaitText("#cluster .will", "move to " + (FIRST_PORT + 2));
         browser.clickText("Do it");
         browser.awaitText("#cluster [role=status]", "Moved 1000 slots");
+        browser.clickText("" + (FIRST_PORT + 1));
         browser.awaitText("#cluster .choice", "master of 4462 slots");
     }
 
@@ -299,7 +342,8 @@ return new Promise(done => new EventSource('/events' + location.search).addEvent
                 browser, FIRST_PORT, "Kill", "until its replica " + replicaPort + " takes over");
         browser.clickText("Do it");
         browser.awaitText("#cluster [role=status]", "Killed " + FIRST_PORT);
-        browser.awaitText("#cluster .whose", FIRST_PORT + " is down and has no view");
+        browser.awaitText("#cluster .whose", "This is the actual state");
+        browser.awaitText(".undo", "Start " + FIRST_PORT);
         browser.type("#events input", "vote");
         browser.awaitText("#events .line span", "votes for " + replicaPort);
         browser.awaitText("#events .line span", "has a majority of votes");
@@ -332,7 +376,6 @@ return new Promise(done => new EventSource('/events' + location.search).addEvent
                     browser.awaitText("#cluster .node .below", "cut off");
                     browser.awaitText("#answer .sentences", "acknowledged write");
 
-                    browser.press(Keys.ESCAPE);
                     browser.clickText("Heal the partition");
                     browser.awaitText("#cluster .will", "All nodes reach each other again");
                     browser.clickText("Do it");

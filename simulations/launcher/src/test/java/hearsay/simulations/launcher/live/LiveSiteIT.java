@@ -104,10 +104,28 @@ class LiveSiteIT {
 
             Files.writeString(directory.resolve("hearsay.state"), "hearsay 1\nno");
             browser.awaitText("#notice", "Cannot parse");
+            browser.awaitText("#cluster .whose", "The present state is unknown.");
             StateFile.delete(directory);
             browser.awaitText("#notice", "The cluster was stopped");
             site.close();
             browser.awaitText("#notice", "The page's server does not answer");
+        }
+    }
+
+    @Test
+    void server_that_sends_nothing_on_an_open_connection_is_reported() throws Exception {
+        try (Browser browser = Browser.start();
+                LiveSite site = startSite()) {
+            browser.open(URI.create(site.address()));
+
+            String notice =
+                    browser.executeScript(
+                            """
+                            window.EventSource = EventTarget;
+                            return import("hearsay/live").then(({ listen }) => new Promise(done => listen(null, null, done)));
+                            """);
+
+            assertThat(notice).contains("The page's server does not answer");
         }
     }
 
@@ -149,7 +167,7 @@ class LiveSiteIT {
                       ];
                       const said = document.createElement("p");
                       said.id = "said";
-                      said.append(sayHowItIs({ shards, lost: [] }, { clock: String, lasting: (ms) => `${ms} ms` }).join(" "));
+                      said.append(sayHowItIs({ shards, lost: [], unseenAt: () => [] }, { clock: String, lasting: (ms) => `${ms} ms` }).join(" "));
                       document.body.append(said);
                     });
                     """);

@@ -46,6 +46,9 @@ class ScenarioSiteIT {
 
             browser.clickText("Back to the original run");
             browser.awaitText("#cluster .now", "7000 killed");
+
+            browser.open(URI.create(site.address() + "?branch=9"));
+            assertThat(browser.text("body")).startsWith("There is no branch 9.");
         }
     }
 

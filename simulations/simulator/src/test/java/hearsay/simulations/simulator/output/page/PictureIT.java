@@ -23,6 +23,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 
 /// The picture of a simulated run, in a browser.
@@ -32,6 +34,29 @@ class PictureIT {
     private static final long MILLI = 1_000_000;
     private static final String LOAD =
             "workloads = [{ kind = counters, rate = 100, keys = 300 }]\n";
+
+    /// Steps through the events, and returns the texts of which some letters overlap.
+    private static final String OVERPRINTS_SCRIPT =
+            """
+            const frame = () => new Promise(done => requestAnimationFrame(() => setTimeout(done)));
+            const lettersOf = (text) => Array.from({ length: text.getNumberOfChars() }, (_, i) => {
+              const { x, y, width, height } = text.getExtentOfChar(i);
+              return new DOMPoint(x + width / 2, y + height / 2).matrixTransform(text.getScreenCTM());
+            });
+            return (async () => {
+              const found = new Set();
+              for (let i = 0; i < 40; i++) {
+                const texts = [...document.querySelectorAll('#cluster > svg text')].map(text => [text.textContent, lettersOf(text)]);
+                const size = 9 * document.querySelector('#cluster > svg').getScreenCTM().a;
+                texts.forEach(([one, letters], at) => texts.slice(0, at).forEach(([other, others]) => {
+                  if (letters.some(a => others.some(b => Math.hypot(a.x - b.x, a.y - b.y) < size))) found.add(`${one} / ${other}`);
+                }));
+                document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
+                await frame();
+              }
+              return [...found].join('; ');
+            })();
+            """;
 
     private Path file;
     private Browser browser;
@@ -195,6 +220,45 @@ class PictureIT {
         browser.clickText("7004");
         browser.awaitText("#cluster .whose", "as 7004 sees it");
         assertThat(drawn()).isNotEmpty().allMatch(text -> text.contains("7004"));
+    }
+
+    @Test
+    void tally_without_messages_has_the_votes_of_the_logs() throws IOException {
+        simulate(
+                "world { replicas = 2, sentinels.count = 3 }, lasts = 14s, faults = [{ at = 3s, crash = 7000 }]");
+        Files.writeString(
+                file,
+                Files.readString(file)
+                        .replace("\"isSeen\":true", "\"isSeen\":false")
+                        .replace("\"kind\":\"vote\"", "\"kind\":\"news\""));
+
+        openAt(first("sentinel-elected").nanos() + 10 * MILLI);
+
+        assertThat(browser.text("#cluster p.tally"))
+                .containsPattern("Votes from \\d+, \\d+")
+                .doesNotContain("No answer");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "world.zones = a b c, faults = [{ at = 2s, isolate = 7000, for = 5s }, { at = 3s, crash = 7004 }]",
+                "faults = [{ at = 1s, reshard = 7001, slots = 0-9 }, { at = 2s, reshard = 7002, slots = 10-19 }, { at = 4s, crash = 7001 }]",
+                "world.masters = 7, faults = [{ at = 2s, crash = 7000 }, { at = 2s, isolate = 7003 }]",
+                "world { replicas = 2, sentinels.count = 3 }, faults = [{ at = 2s, isolate = 7000 }]"
+            })
+    void whole_picture_is_on_the_first_screen_and_no_label_overprints_another(String faults)
+            throws IOException {
+        simulate(LOAD + "lasts = 9s, " + faults);
+        browser.emulateScreen(1280, 800, 1);
+
+        openAt(at(1000));
+
+        assertThat(
+                        browser.executeScript(
+                                "return document.querySelector('#cluster > svg').getBoundingClientRect().bottom <= innerHeight"))
+                .isEqualTo("true");
+        assertThat(browser.executeScript(OVERPRINTS_SCRIPT)).isEmpty();
     }
 
     private void simulate(String scenario) throws IOException {

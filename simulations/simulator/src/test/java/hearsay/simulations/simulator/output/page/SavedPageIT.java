@@ -80,7 +80,7 @@ class SavedPageIT {
     void opens_with_summary_at_first_fault() {
         browser.open(uriWith(""));
         assertThat(browser.text("#answer h1")).isEqualTo("kill-master");
-        assertThat(browser.text("#answer .findings"))
+        assertThat(browser.text("#findings .findings"))
                 .contains("refuses writes, because", "The timeline");
         assertThat(browser.text("#cluster .now")).contains("7000 killed");
         assertThat(browser.texts("#cluster .node .below")).contains("down");
@@ -261,7 +261,7 @@ class SavedPageIT {
         new SavedPage(lockFile)
                 .write(new RunData(SeedRuns.recorded(scenario, 1), "./hearsay sim lock"));
         browser.open(lockFile.toUri());
-        assertThat(browser.text("#answer .findings p")).startsWith("Two workers held the lock");
+        assertThat(browser.text("#findings .findings p")).startsWith("Two workers held the lock");
         assertThat(
                         browser.executeScript(
                                 "return document.querySelector('#workers').clientHeight > 100"))
