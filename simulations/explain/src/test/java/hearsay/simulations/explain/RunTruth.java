@@ -228,6 +228,7 @@ record RunTruth(
                     && state.isMaster
                     && hasSlots(state.node, state.millis)
                     && before.condition != ProcessCondition.DOWN
+                    && before.condition != ProcessCondition.STARTING
                     && !has(
                             state.node,
                             state.millis - 200,

@@ -226,7 +226,7 @@ public final class Browser implements AutoCloseable {
     public void clickText(String text) {
         withElement(
                 By.xpath(
-                        "//button[contains(.,'%1$s')][not(ancestor::details[not(@open)])] | //a[contains(.,'%1$s')] | //*[name()='g'][*[name()='text']='%1$s']"
+                        "//button[contains(.,'%1$s')][not(ancestor::details[not(@open)])] | //a[contains(.,'%1$s')] | //*[name()='g'][*[name()='text']='%1$s']/descendant-or-self::*[@class='disc' or (name()='g' and not(*[@class='disc']))]"
                                 .formatted(text)),
                 WebElement::click);
     }

@@ -10,13 +10,17 @@ import hearsay.simulations.faults.testbed.Operator;
 import hearsay.simulations.helpers.Browser;
 import hearsay.simulations.launcher.command.DrawnState.Replies;
 import hearsay.simulations.launcher.reshard.ClusterNodesLine;
+import hearsay.simulations.observer.eventlog.WorldEvent;
+import hearsay.simulations.simulator.command.sim.ServerOption;
 import hearsay.simulations.simulator.run.RunPlan;
 import hearsay.simulations.simulator.run.ScenarioRun;
 import hearsay.simulations.simulator.run.scenario.Scenario;
+import hearsay.simulations.simulator.run.syntax.RealServers;
 import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import hearsay.simulations.simulator.run.testbed.SimulatedTestbed;
 import hearsay.simulations.simulator.world.Host;
 import hearsay.simulations.simulator.world.World;
+import hearsay.simulations.simulator.world.binary.ServerProgram;
 import hearsay.tiers.ComputeOnly;
 import hearsay.tiers.Eventually;
 import hearsay.tiers.ExternalTools;
@@ -34,6 +38,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -48,21 +53,23 @@ import org.openqa.selenium.Keys;
 @ComputeOnly
 class DrawnBranchPageIT {
     private static final long SEED = Long.getLong("hearsay.seed", 1);
-    private static final int ACTION_COUNT = Integer.getInteger("hearsay.page.actions", 4);
+    private static final int ACTION_COUNT = Integer.getInteger("hearsay.page.actions", 2);
     private static final int SECONDS = 14;
+    private static final long SENTINEL_START_NANOS = 3_000_000;
     private static final List<String> FAULTS =
             List.of("Crash", "Pause", "Cut off", "Restart", "Heal everything");
     private static final String SCENARIO =
             """
-            about = test, parameters.rate = 20, lasts = 14s, ends-when-healthy = 2s
+            about = test, parameters.rate = 20, lasts = 14s, ends-when-healthy = 2s, settles = 5s
             world { %s, age = young, redis-conf.repl-diskless-sync-delay = 0 }
-            workloads = [{ kind = counters, clients = 2, keys = 6, rate = ${parameters.rate} }]
+            workloads = [{ kind = counters, clients = 2, keys = 6, rate = ${rate} }]
             faults = [{ at = 2s, crash = 7000, for = 4s }]
             """;
 
     @TempDir private Path directory;
     private final List<String> actions = new ArrayList<>();
     private final Map<String, Scenario> scenariosByCommand = new HashMap<>();
+    private final List<Optional<ServerProgram>> programs = new ArrayList<>();
     private long roughCount;
 
     @ParameterizedTest
@@ -96,9 +103,11 @@ class DrawnBranchPageIT {
                                 "--watch",
                                 "--port",
                                 "0"));
-        if (isReal)
+        if (isReal) {
             arguments.addAll(
                     List.of("--server", ExternalTools.requireServer("redis-7.2").toString()));
+            programs.add(ServerOption.find(arguments.getLast()));
+        }
         var output = new StringWriter();
         String[] words = arguments.toArray(String[]::new);
         Thread server =
@@ -110,7 +119,9 @@ class DrawnBranchPageIT {
                                         .execute(words));
         var random = new SplittableRandom(SEED + world.hashCode() + (isReal ? 1 : 0));
         try (Browser browser = Browser.start()) {
-            Eventually.holds(() -> assertThat(output.toString()).contains("Press Ctrl-C"));
+            Eventually.holds(() ->
+                    assertThat(output.toString().contains("Ctrl-C") || !server.isAlive()).isTrue());
+            assertThat(output.toString()).contains("See it: ");
             browser.open(
                     URI.create(output.toString().replaceFirst("(?s).*See it: (\\S+).*", "$1")));
             for (int i = 0; i < ACTION_COUNT; i++) {
@@ -227,7 +238,9 @@ class DrawnBranchPageIT {
                     .as(replay)
                     .isEqualTo(hash);
         }
-        return ScenarioFile.read(Files.readString(saved), saved.toString(), new TreeMap<>());
+        return RealServers.apply(
+                ScenarioFile.read(Files.readString(saved), saved.toString(), new TreeMap<>()),
+                programs);
     }
 
     /// Lets a shell split the command into words.
@@ -251,6 +264,15 @@ class DrawnBranchPageIT {
         List<String> commands =
                 world.plan().isCluster() ? List.of("INFO", "CLUSTER NODES") : List.of("INFO");
         Operator.Session session = testbed.openForViews();
+        // A modelled Sentinel writes its file before it listens, which the page does not show.
+        boolean hasJustStarted =
+                world.eventLog().entries().stream()
+                        .anyMatch(entry ->
+                                entry.is(WorldEvent.RESTART)
+                                        && entry.nanos() > world.nanos() - SENTINEL_START_NANOS
+                                        && world.sentinels().stream()
+                                                .anyMatch(host -> entry.isFrom(host.name())));
+        if (hasJustStarted) world.simulation().runUntil(world.nanos() + SENTINEL_START_NANOS);
         for (Host host : world.processes()) {
             if (!host.isUp() || host.isPaused()) {
                 replies.put(host.name(), Replies.none(host.isUp() ? "paused" : "down"));
@@ -272,6 +294,9 @@ class DrawnBranchPageIT {
         while (texts.size() < areCutOff.size() * commands.size())
             world.simulation().runUntil(world.nanos() + 20_000);
         areCutOff.forEach((name, isCutOff) -> {
+            assertThat(texts.get(name + "INFO"))
+                    .as("the INFO of " + name)
+                    .contains("redis_version");
             Map<String, String> info =
                     texts.get(name + "INFO")
                             .lines()

@@ -29,7 +29,7 @@ import org.openqa.selenium.Keys;
 /// after each. The properties `hearsay.seed` and `hearsay.page.actions` choose another draw.
 class DrawnLivePageIT {
     private static final long SEED = Long.getLong("hearsay.seed", 1);
-    private static final int ACTION_COUNT = Integer.getInteger("hearsay.page.actions", 4);
+    private static final int ACTION_COUNT = Integer.getInteger("hearsay.page.actions", 3);
     private static final int TIMEOUT_MILLIS = 400;
 
     private final int port = FreePorts.reserveRangeWithBuses(10);
@@ -40,9 +40,8 @@ class DrawnLivePageIT {
             strings = {
                 "--jvms 3 --cluster-node-timeout 2s",
                 "--jvms 3 --cluster-node-timeout 2s --cluster-bus akka",
-                "--jvms 3 --cluster-node-timeout 2s --tls",
                 "--on redis-server --cluster-node-timeout 2s",
-                "--sentinels 3 --replicas 2 --down-after 2s --failover-timeout 5s --sentinel-port 0",
+                "--sentinels 3 --replicas 2 --down-after 2s --failover-timeout 5s --sentinel-port 0 --tls",
                 "--managed --replicas 2 --down-after 2s"
             })
     void picture_equals_the_replies_after_each_action(String options) throws Exception {

@@ -35,7 +35,7 @@ final class LivePages {
             try (LiveSite site = createSite(cluster)) {
                 Thread server = Thread.startVirtualThread(() -> serve(site));
                 browser.open(URI.create(site.address()));
-                browser.awaitText("#cluster .node", "" + (port + 1));
+                browser.awaitText("#cluster .node", "master");
                 action.to(browser, cluster);
                 server.interrupt();
             }

@@ -45,7 +45,7 @@ class SavedPagesIT {
             browser.awaitText("#cluster .now", "7000 killed");
             browser.press(Keys.ARROW_RIGHT);
             browser.awaitText("#cluster .now", "suspects 7000");
-            browser.clickText("7004");
+            browser.click(".node[aria-label='The view of 7004'] .disc");
             browser.awaitText("#cluster .whose", "as 7004 sees it");
             assertThat(browser.texts("#notice")).containsExactly("");
 
@@ -81,7 +81,7 @@ class SavedPagesIT {
             browser.awaitText("#answer .title", "timeout=15s, seed");
             assertThat(browser.text(".headline")).startsWith("LIMIT EXCEEDED");
             assertThat(browser.text("#answer"))
-                    .contains("outage < 10s", "All 2 runs with timeout=15s");
+                    .contains("outage<10s", "All 2 runs with timeout=15s");
             assertThat(browser.text("body")).doesNotContain("In redis.conf");
             assertThat(browser.text(".whatif code"))
                     .containsOnlyOnce("--watch")

@@ -1,6 +1,5 @@
 package hearsay.simulations.simulator.command.sim;
 
-import hearsay.simulations.console.ShellQuoting;
 import hearsay.simulations.simulator.judge.invariant.Invariants;
 import hearsay.simulations.simulator.output.report.CommandLineBuilder;
 import hearsay.simulations.simulator.run.scenario.Fix;
@@ -89,11 +88,6 @@ final class ScenarioOptions {
 
     List<Path> classPathEntries() {
         return classPath.entries();
-    }
-
-    /// Returns the text that a command needs after the name of a saved scenario.
-    String classPathSuffix() {
-        return hasUserClasses() ? " --class-path " + ShellQuoting.quote(classPath.text()) : "";
     }
 
     boolean hasUserClasses() {

@@ -475,7 +475,8 @@ public final class SimCommand implements Callable<Integer> {
                                 .formatted(
                                         ProgramName.NAME,
                                         ShellQuoting.quote(file.toString())
-                                                + options.classPathSuffix()));
+                                                + options.commandLineBuilder(scenarioName)
+                                                        .fileArguments()));
     }
 
     private int finishRun(Scenario scenario, RunResult result, String replayCommand)
@@ -571,7 +572,8 @@ public final class SimCommand implements Callable<Integer> {
 
     private void shrink(Scenario scenario, RunResult result) throws IOException {
         new ShrinkRunner(writer(), errors(), outputDirectory)
-                .shrinkAndPrint(scenario, result, options.classPathSuffix());
+                .shrinkAndPrint(
+                        scenario, result, options.commandLineBuilder(scenarioName).fileArguments());
     }
 
     private long parseSeed(String text) {

@@ -117,8 +117,17 @@ public final class BeliefRecorder {
     private void sample(Host host) {
         long now = world.nanos();
         var status = host.status();
-        if (!host.isUp()) log.recordCondition(now, host.name(), ProcessCondition.DOWN);
-        if (status == null) return;
+        if (status == null) {
+            log.recordCondition(
+                    now,
+                    host.name(),
+                    !host.isUp()
+                            ? ProcessCondition.DOWN
+                            : host.isPaused()
+                                    ? ProcessCondition.PAUSED
+                                    : ProcessCondition.STARTING);
+            return;
+        }
         var cluster = status.cluster();
         if (cluster != null) sampleMember(now, host, cluster);
         else if (world.sentinels().contains(host)) sampleSentinel(now, host, status);

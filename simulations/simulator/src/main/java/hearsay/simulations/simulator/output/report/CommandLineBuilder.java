@@ -78,7 +78,7 @@ public record CommandLineBuilder(
 
     /// Returns the command that replays a file in which this scenario was saved.
     public String replayFileCommand(String file) {
-        return ProgramName.NAME + " replay " + ShellQuoting.quote(file) + classPathArgument();
+        return ProgramName.NAME + " replay " + ShellQuoting.quote(file) + fileArguments();
     }
 
     public String seeds(String range) {
@@ -102,11 +102,15 @@ public record CommandLineBuilder(
                 text.append(" --set ").append(ShellQuoting.quote(name + "=" + value)));
         for (String invariant : invariants) text.append(" --invariant ").append(invariant);
         heartbeatMode.ifPresent(mode -> text.append(" --heartbeats ").append(mode));
-        for (String server : servers) text.append(" --server ").append(ShellQuoting.quote(server));
-        return text + classPathArgument();
+        return text + fileArguments();
     }
 
-    private String classPathArgument() {
-        return classPath.isEmpty() ? "" : " --class-path " + ShellQuoting.quote(classPath);
+    /// Returns the options that a saved scenario lacks, because their paths belong to one machine.
+    public String fileArguments() {
+        var text = new StringBuilder();
+        for (String server : servers) text.append(" --server ").append(ShellQuoting.quote(server));
+        if (!classPath.isEmpty())
+            text.append(" --class-path ").append(ShellQuoting.quote(classPath));
+        return text.toString();
     }
 }

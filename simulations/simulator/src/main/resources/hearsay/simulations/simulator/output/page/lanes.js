@@ -3,7 +3,7 @@
 // Of many nodes those share a lane to which the same happened (groups.js), and only lanes are drawn that are seen: the
 // canvas stays where it is while they scroll.
 
-import { drawPeriods, unreadyPeriodsOf } from "hearsay/activities";
+import { STATES, drawPeriods, unreadyPeriodsOf } from "hearsay/activities";
 import { GUTTER, MARGIN, clock, prepare, ticks, toTime, toX } from "hearsay/axis";
 import { make, set } from "hearsay/dom";
 import { Groups } from "hearsay/groups";
@@ -287,10 +287,21 @@ export class Lanes {
     const text = this.#words(node, state);
     draw.font = "11px system-ui, sans-serif";
     draw.textAlign = "left";
-    const fitting = text.find((each) => draw.measureText(each).width < wide - 22);
+    const [from, fitting] = this.#gapsIn(node, left, left + wide).map(([from, to]) => [from, text.find((each) => draw.measureText(each).width < to - from - 22)]).find(([, found]) => found) ?? [];
     if (!fitting) return;
     draw.fillStyle = isDown ? colours.muted : isMaster ? textOn(colour) : colours.ink;
-    draw.fillText(fitting, left + 10, top + high / 2);
+    draw.fillText(fitting, from + 10, top + high / 2);
+  }
+
+  // The parts of a piece that no box of a period covers.
+  #gapsIn(node, left, right) {
+    const boxes = this.#run.periods.filter((period) => period.node === node && STATES[period.state]).map(({ from, until }) => [this.#x(from), this.#x(Math.min(until, this.#run.end))]);
+    const gaps = [];
+    for (const [from, to] of [...boxes.filter(([from, to]) => to - from >= 1).sort((a, b) => a[0] - b[0]), [right, right]]) {
+      gaps.push([left, Math.min(from, right)]);
+      left = Math.max(left, to);
+    }
+    return gaps;
   }
 
   // What a piece says, the longest first.

@@ -38,7 +38,7 @@ class ScenarioSiteIT {
             browser.clickText("7003");
             browser.click(".whatif .go");
 
-            browser.awaitText("#comparison", "pause = 7003, for = 5s");
+            browser.awaitText("#pair h2", "pause = 7003, for = 5s");
             assertThat(browser.text("#comparison")).contains("original run", "hash ");
             assertThat(browser.text("#differences")).contains("failover");
             assertThat(browser.texts("#cluster .node .below")).contains("paused", "down");
@@ -88,7 +88,7 @@ class ScenarioSiteIT {
 
             browser.type(".console input", "SET a \"x y\"" + Keys.ENTER);
             browser.clickText("Branch it");
-            browser.awaitText("#comparison", "send = 7002, command = \"SET a \\\"x y\\\"\"");
+            browser.awaitText("#pair h2", "send = 7002, command = \"SET a \\\"x y\\\"\"");
         }
     }
 }

@@ -133,7 +133,7 @@ class SeedsPageIT {
                 List.of("--seed=1", "--seeds=2", "--sweep=maxclients=500,600 --seeds=1")) {
             openPageOf(directory, text, mode);
 
-            assertThat(browser.text(".overall"))
+            assertThat(String.join("\n", browser.texts(".overall")))
                     .containsSubsequence(
                             "UNDECIDED:",
                             "<b>now</b>",
