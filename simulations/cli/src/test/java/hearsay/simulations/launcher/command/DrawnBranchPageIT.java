@@ -55,7 +55,7 @@ class DrawnBranchPageIT {
     private static final long SEED = Long.getLong("hearsay.seed", 1);
     private static final int ACTION_COUNT = Integer.getInteger("hearsay.page.actions", 2);
     private static final int SECONDS = 14;
-    private static final long SENTINEL_START_NANOS = 3_000_000;
+    private static final long START_NANOS = 3_000_000;
     private static final List<String> FAULTS =
             List.of("Crash", "Pause", "Cut off", "Restart", "Heal everything");
     private static final String SCENARIO =
@@ -257,6 +257,16 @@ class DrawnBranchPageIT {
         return result.json().getString("hash");
     }
 
+    /// A real server and a Sentinel begin to listen a moment after their start, so a reply that
+    /// takes as long decides nothing.
+    private static boolean hasJustStarted(Host host, World world) {
+        return world.eventLog().entries().stream()
+                .anyMatch(entry ->
+                        entry.is(WorldEvent.RESTART)
+                                && entry.isFrom(host.name())
+                                && entry.nanos() > world.nanos() - START_NANOS);
+    }
+
     private static Map<String, Replies> askAll(World world, SimulatedTestbed testbed) {
         Map<String, Replies> replies = new TreeMap<>();
         Map<String, Boolean> areCutOff = new TreeMap<>();
@@ -264,18 +274,14 @@ class DrawnBranchPageIT {
         List<String> commands =
                 world.plan().isCluster() ? List.of("INFO", "CLUSTER NODES") : List.of("INFO");
         Operator.Session session = testbed.openForViews();
-        // A modelled Sentinel writes its file before it listens, which the page does not show.
-        boolean hasJustStarted =
-                world.eventLog().entries().stream()
-                        .anyMatch(entry ->
-                                entry.is(WorldEvent.RESTART)
-                                        && entry.nanos() > world.nanos() - SENTINEL_START_NANOS
-                                        && world.sentinels().stream()
-                                                .anyMatch(host -> entry.isFrom(host.name())));
-        if (hasJustStarted) world.simulation().runUntil(world.nanos() + SENTINEL_START_NANOS);
         for (Host host : world.processes()) {
             if (!host.isUp() || host.isPaused()) {
                 replies.put(host.name(), Replies.none(host.isUp() ? "paused" : "down"));
+                continue;
+            }
+            if ((host.binary() != null || world.sentinels().contains(host))
+                    && hasJustStarted(host, world)) {
+                replies.put(host.name(), Replies.none(Replies.UNDECIDED));
                 continue;
             }
             areCutOff.put(

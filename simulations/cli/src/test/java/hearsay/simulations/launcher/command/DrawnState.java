@@ -39,6 +39,9 @@ public record DrawnState(Map<String, Disc> discs, List<String> owners) {
             Map<String, String> info,
             List<ClusterNodesLine> clusterNodes,
             boolean isCutOff) {
+        /// The silence of a node that may or may not answer.
+        public static final String UNDECIDED = "undecided";
+
         public static Replies none(String silence) {
             return new Replies(silence, Map.of(), List.of(), false);
         }
@@ -83,6 +86,7 @@ public record DrawnState(Map<String, Disc> discs, List<String> owners) {
     /// A count that the page marks as rough is not compared.
     private static void assertDisc(String name, Disc disc, Replies replies) {
         String about = name + " is drawn as " + disc;
+        if (replies.silence.equals(Replies.UNDECIDED)) return;
         if (!replies.silence.isEmpty()) {
             assertThat(disc.note).as(about).contains(replies.silence);
             return;

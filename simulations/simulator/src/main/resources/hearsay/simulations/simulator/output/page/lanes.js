@@ -282,14 +282,17 @@ export class Lanes {
       draw.fillStyle = colour;
       draw.fillRect(left, top + high - 2, wide, 2);
     }
-    if (state.condition === "paused" || isUnseen(state)) stripes(draw, left, top, wide, high);
+    const isStriped = state.condition === "paused" || isUnseen(state);
+    if (isStriped) stripes(draw, left, top, wide, high);
     if (high < 16) return;
     const text = this.#words(node, state);
     draw.font = "11px system-ui, sans-serif";
     draw.textAlign = "left";
     const [from, fitting] = this.#gapsIn(node, left, left + wide).map(([from, to]) => [from, text.find((each) => draw.measureText(each).width < to - from - 22)]).find(([, found]) => found) ?? [];
     if (!fitting) return;
-    draw.fillStyle = isDown ? colours.muted : isMaster ? textOn(colour) : colours.ink;
+    draw.fillStyle = colours.panel;
+    if (isStriped) draw.fillRect(from + 7, top + 2, draw.measureText(fitting).width + 6, high - 4);
+    draw.fillStyle = isStriped ? colours.ink : isDown ? colours.muted : isMaster ? textOn(colour) : colours.ink;
     draw.fillText(fitting, from + 10, top + high / 2);
   }
 

@@ -69,7 +69,7 @@ export class Live {
     this.#orders = new Orders(run, moment, server, box, () => this.follow());
     this.#console = new Console(run, moment, server, picture);
     this.#earlierFault = run.faultEvents().at(-1);
-    box.querySelector(".whatif").before(this.#console.element);
+    box.querySelector(".captions").after(box.querySelector(".whatif"), this.#console.element);
     box.append(new ClientFaults(server).element);
     document.body.classList.add("live");
     document.getElementById("events").append(this.#logs);
