@@ -262,7 +262,7 @@ class DrawnBranchPageIT {
     private static boolean hasJustStarted(Host host, World world) {
         return world.eventLog().entries().stream()
                 .anyMatch(entry ->
-                        entry.is(WorldEvent.RESTART)
+                        entry.is(WorldEvent.START)
                                 && entry.isFrom(host.name())
                                 && entry.nanos() > world.nanos() - START_NANOS);
     }

@@ -143,7 +143,7 @@ final class ProgramReader {
         }
         if (!program.start().isZero())
             text.append(", from = ").append(Quantities.of(program.start()));
-        if (!program.end().equals(scenarioDuration))
+        if (program.end().compareTo(scenarioDuration) < 0)
             text.append(", until = ").append(Quantities.of(program.end()));
         return text.append(ConnectionReader.format(program.connection())).append(" }").toString();
     }

@@ -257,7 +257,7 @@ public final class ScenarioFormatter {
         text.append(WorkloadReader.formatArrivals(workload));
         if (!workload.start().isZero())
             text.append(", from = ").append(Quantities.of(workload.start()));
-        if (!workload.end().equals(scenarioDuration))
+        if (workload.end().compareTo(scenarioDuration) < 0)
             text.append(", until = ").append(Quantities.of(workload.end()));
         if (workload.retry().isEmpty()) text.append(ConnectionReader.format(workload.connection()));
         else

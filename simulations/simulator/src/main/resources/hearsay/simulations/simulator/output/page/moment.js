@@ -102,6 +102,8 @@ export class Moment {
     this.#changed = new Set();
     for (const listener of this.#listeners) listener(changed);
     if (!this.#isAlone) return;
+    // A live page changes without a pause, so its address would keep a node's view that has been left.
+    if (this.eyes === WORLD && location.hash.includes("&eyes=")) history.replaceState(null, "", location.hash.replace(/&eyes=.*/, ""));
     clearTimeout(this.#addressed);
     this.#addressed = setTimeout(() => this.#write(), 300);
   }
