@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import hearsay.client.connection.Reply;
 import hearsay.simulations.console.JsonObject;
-import hearsay.simulations.console.web.EventStream;
 import hearsay.simulations.console.web.HttpResponse;
 import hearsay.simulations.serve.http.ApiException;
 import hearsay.simulations.serve.http.Endpoint;
@@ -288,17 +287,14 @@ final class Api {
         boolean withCommands = fields.flag("commands", false);
         fields.rejectUnknown();
         var header = new HashMap<String, @Nullable Object>();
-        header.put(
-                "Last-Event-ID", request.exchange().getRequestHeaders().getFirst("Last-Event-ID"));
+        header.put("Last-Event-ID", request.exchange().header("Last-Event-ID"));
         long after = new Fields(header).longInteger("Last-Event-ID", first, 0, Long.MAX_VALUE);
         group.runStream(() -> {
-            EventStream.serve(
-                    request.exchange(),
-                    stream -> {
-                        var sender = new EventSender(group, stream, after);
-                        if (withCommands) sender.sendEventsAndCommands();
-                        else sender.sendEvents();
-                    });
+            request.exchange().stream(stream -> {
+                var sender = new EventSender(group, stream, after);
+                if (withCommands) sender.sendEventsAndCommands();
+                else sender.sendEvents();
+            });
             return true;
         });
         return null;

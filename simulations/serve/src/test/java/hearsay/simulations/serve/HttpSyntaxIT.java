@@ -75,7 +75,7 @@ final class HttpSyntaxIT {
         try (var group = API.create("type: single");
                 var client = group.connect()) {
             client.incr("{é} 1");
-            String query = "/executions?command=INCR,CLIENT|LIST&key={é} [0-9]";
+            String query = "/executions?command=INCR,CLIENT|LIST&key={é}%20[0-9]";
 
             assertThat(
                             bodyOf(send("GET " + group.path() + query + " HTTP/1.1;@;;"))

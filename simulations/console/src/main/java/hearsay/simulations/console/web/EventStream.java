@@ -10,17 +10,19 @@ import java.nio.charset.StandardCharsets;
 /// Source: HTML Standard, "Server-sent events".
 public final class EventStream {
 
+    /// The start of the response, before its events.
+    public static final HttpResponse HEAD = new HttpResponse(200, "text/event-stream", new byte[0]);
+
     private final OutputStream out;
 
-    private EventStream(OutputStream out) {
+    public EventStream(OutputStream out) {
         this.out = out;
     }
 
     /// Streams events until the page is closed, which is detected on the next write.
     public static void serve(HttpExchange exchange, PageServer.EventSource source)
             throws IOException {
-        exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
-        exchange.getResponseHeaders().set("Cache-Control", "no-store");
+        HEAD.addHeadersTo(exchange.getResponseHeaders()::set);
         exchange.sendResponseHeaders(200, 0);
         try (OutputStream out = exchange.getResponseBody()) {
             source.stream(new EventStream(out));

@@ -5,6 +5,7 @@ import hearsay.simulations.console.JsonObject;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.function.BiConsumer;
 
 /// An HTTP response.
 ///
@@ -48,12 +49,16 @@ public record HttpResponse(int status, String contentType, byte[] content) {
                 status, "text/plain; charset=utf-8", reason.getBytes(StandardCharsets.UTF_8));
     }
 
-    /// Sends this response. It must not be cached, framed or taken for another content type.
+    /// Passes on the headers. A response must not be cached, framed or taken for another type.
+    public void addHeadersTo(BiConsumer<String, String> headers) {
+        headers.accept("Content-Type", contentType);
+        headers.accept("Cache-Control", "no-store");
+        headers.accept("X-Content-Type-Options", "nosniff");
+        headers.accept("X-Frame-Options", "DENY");
+    }
+
     public void send(HttpExchange exchange) throws IOException {
-        exchange.getResponseHeaders().set("Content-Type", contentType);
-        exchange.getResponseHeaders().set("Cache-Control", "no-store");
-        exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
-        exchange.getResponseHeaders().set("X-Frame-Options", "DENY");
+        addHeadersTo(exchange.getResponseHeaders()::set);
         exchange.sendResponseHeaders(status, content.length);
         try (OutputStream out = exchange.getResponseBody()) {
             out.write(content);

@@ -38,7 +38,7 @@ public final class RequestGuard {
 
     /// Returns the reason for rejecting a request, or null if it is allowed.
     @Nullable String rejectionReason(Headers headers, boolean isMutating) {
-        if (!hasOwnHost(headers))
+        if (!isOwnHost(headers.getFirst("Host")))
             return "Open this page by its own address: http://" + hosts.getFirst() + "/";
         String origin = headers.getFirst("Origin");
         if (origin != null && !hosts.stream().map("http://"::concat).toList().contains(origin))
@@ -63,8 +63,7 @@ public final class RequestGuard {
     }
 
     /// Returns whether a request names this server by a loopback address or as `localhost`.
-    public boolean hasOwnHost(Headers headers) {
-        String host = headers.getFirst("Host");
+    public boolean isOwnHost(@Nullable String host) {
         return host != null && hosts.contains(host);
     }
 

@@ -1,7 +1,5 @@
 package hearsay.simulations.serve.http;
 
-import com.sun.net.httpserver.Headers;
-import com.sun.net.httpserver.HttpExchange;
 import hearsay.simulations.console.web.FormData;
 import hearsay.simulations.console.web.HttpResponse;
 import hearsay.simulations.console.web.RequestGuard;
@@ -45,20 +43,17 @@ public final class ApiServer implements AutoCloseable {
         return guard.token();
     }
 
-    private void serve(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            var response = respond(exchange);
-            boolean hasStreamed = exchange.getResponseCode() != -1;
-            if (response != null && !hasStreamed) response.send(exchange);
-        }
+    private void serve(Exchange exchange) throws IOException {
+        var response = respond(exchange);
+        if (response != null && !exchange.hasResponded()) exchange.send(response);
     }
 
-    private @Nullable HttpResponse respond(HttpExchange exchange) {
+    private @Nullable HttpResponse respond(Exchange exchange) {
         try {
-            authorize(exchange.getRequestHeaders());
+            authorize(exchange);
             return dispatch(exchange);
         } catch (ApiException e) {
-            if (e.status() == 401) exchange.getResponseHeaders().set("WWW-Authenticate", "Bearer");
+            if (e.status() == 401) exchange.setResponseHeader("WWW-Authenticate", "Bearer");
             return e.toResponse();
         } catch (InterruptedException _) {
             return HttpResponse.error(503, "The server is shutting down.");
@@ -70,13 +65,13 @@ public final class ApiServer implements AutoCloseable {
         }
     }
 
-    private void authorize(Headers headers) {
-        if (!guard.hasOwnHost(headers))
+    private void authorize(Exchange exchange) {
+        if (!guard.isOwnHost(exchange.header("Host")))
             throw new ApiException(403, "The Host header is not this server's. Use " + url());
-        if (headers.containsKey("Origin"))
+        if (exchange.header("Origin") != null)
             throw new ApiException(
                     403, "Requests from web pages are refused. Send no Origin header.");
-        String authorization = headers.getFirst("Authorization");
+        String authorization = exchange.header("Authorization");
         if (authorization == null
                 || !authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())
                 || !guard.matchesToken(authorization.substring(BEARER.length()).strip()))
@@ -86,14 +81,14 @@ public final class ApiServer implements AutoCloseable {
                             + " 'Authorization: Bearer TOKEN'.");
     }
 
-    private @Nullable HttpResponse dispatch(HttpExchange exchange)
+    private @Nullable HttpResponse dispatch(Exchange exchange)
             throws IOException, InterruptedException {
-        String path = exchange.getRequestURI().getPath();
+        String path = exchange.uri().getPath();
         var allowedMethods = new ArrayList<String>();
         for (var endpoint : endpoints) {
             var parameters = endpoint.match(path);
             if (parameters.isEmpty()) continue;
-            if (endpoint.method().equals(exchange.getRequestMethod()))
+            if (endpoint.method().equals(exchange.method()))
                 return endpoint.handler()
                         .handle(new Request(parameters.get(), readFields(exchange), exchange));
             allowedMethods.add(endpoint.method());
@@ -101,17 +96,17 @@ public final class ApiServer implements AutoCloseable {
         if (allowedMethods.isEmpty())
             throw ApiException.notFound(
                     "There is nothing at " + path + ". GET /openapi.json describes the API.");
-        exchange.getResponseHeaders().set("Allow", String.join(", ", allowedMethods));
+        exchange.setResponseHeader("Allow", String.join(", ", allowedMethods));
         throw new ApiException(
                 405, path + " requires the method " + String.join(" or ", allowedMethods) + ".");
     }
 
-    private static Fields readFields(HttpExchange exchange) throws IOException {
-        var query = readQuery(exchange.getRequestURI().getRawQuery());
-        if (!exchange.getRequestMethod().equals("POST")) return new Fields(query);
+    private static Fields readFields(Exchange exchange) {
+        var query = readQuery(exchange.uri().getRawQuery());
+        if (!exchange.method().equals("POST")) return new Fields(query);
         for (String name : query.keySet())
             throw ApiException.invalid(name, "expected in the JSON body, but was in the URL");
-        return new Fields(JsonReader.readObject(exchange.getRequestBody().readAllBytes()));
+        return new Fields(JsonReader.readObject(exchange.body()));
     }
 
     private static Map<String, @Nullable Object> readQuery(@Nullable String rawQuery) {

@@ -1,11 +1,7 @@
 package hearsay.simulations.serve.http;
 
-import com.sun.net.httpserver.HttpHandler;
 import hearsay.simulations.console.web.LoopbackServer;
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,6 +23,11 @@ final class HttpListener implements AutoCloseable {
     private static final int BACKLOG = 511;
     private static final int IDLE_TIMEOUT_MILLIS = 30_000;
     private static final long ACCEPT_RETRY_MILLIS = 50;
+    private static final int MAX_DISCARDED_BYTES = 64 << 20;
+
+    interface Handler {
+        void handle(Exchange exchange) throws IOException;
+    }
 
     private final ServerSocketChannel server;
     private final Set<SocketChannel> connections = ConcurrentHashMap.newKeySet();
@@ -51,13 +52,13 @@ final class HttpListener implements AutoCloseable {
         return server.socket().getLocalPort();
     }
 
-    void start(HttpHandler handler) {
+    void start(Handler handler) {
         // The JDK opens its pollers when a virtual thread first waits for a socket, and never tries
         // again. This thread waits at once, before clients can have used up the file descriptors.
         Thread.ofVirtual().name("hearsay-api").start(() -> acceptAll(handler));
     }
 
-    private void acceptAll(HttpHandler handler) {
+    private void acceptAll(Handler handler) {
         while (server.isOpen()) {
             try {
                 SocketChannel connection = server.accept();
@@ -70,15 +71,21 @@ final class HttpListener implements AutoCloseable {
         }
     }
 
-    private void serve(SocketChannel connection, HttpHandler handler) {
-        try (Socket socket = connection.socket()) {
+    private void serve(SocketChannel connection, Handler handler) {
+        try (Socket socket = connection.socket();
+                var http = new HttpConnection(socket)) {
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(IDLE_TIMEOUT_MILLIS);
-            var in = new BufferedInputStream(socket.getInputStream());
-            var out = new BufferedOutputStream(socket.getOutputStream());
-            var reader = new HttpRequestReader(in, out);
-            boolean isOpen = server.isOpen();
-            while (isOpen && reader.awaitRequest()) isOpen = exchange(socket, reader, out, handler);
+            try {
+                boolean isOpen = server.isOpen();
+                while (isOpen) isOpen = serveRequest(http, handler);
+            } catch (ApiException e) {
+                Exchange.unreadable(http).send(e.toResponse());
+                // Closing with unread input would reset the connection, and could lose the
+                // response.
+                socket.shutdownOutput();
+                socket.getInputStream().skipNBytes(MAX_DISCARDED_BYTES);
+            }
         } catch (IOException _) {
             // The client has gone, or has been idle for too long.
         } finally {
@@ -86,28 +93,16 @@ final class HttpListener implements AutoCloseable {
         }
     }
 
-    /// Serves one request, and returns whether the connection can carry another.
-    private boolean exchange(
-            Socket socket, HttpRequestReader reader, OutputStream out, HttpHandler handler)
-            throws IOException {
-        HttpRequestReader.Message request;
-        try {
-            request = reader.read();
-            if (connections.size() > MAX_CONNECTIONS)
-                throw ApiException.conflict(
-                        "The server holds at most %s connections. Close some."
-                                .formatted(MAX_CONNECTIONS));
-        } catch (ApiException e) {
-            e.toResponse()
-                    .send(new SocketExchange(socket, HttpRequestReader.Message.unreadable(), out));
-            // Closing with unread input would reset the connection, and could lose the response.
-            socket.shutdownOutput();
-            reader.discardInput();
-            return false;
-        }
-        var exchange = new SocketExchange(socket, request, out);
+    /// Returns whether the connection can carry another request.
+    private boolean serveRequest(HttpConnection http, Handler handler) throws IOException {
+        Exchange exchange = http.read();
+        if (exchange == null) return false;
+        if (connections.size() > MAX_CONNECTIONS)
+            throw ApiException.conflict(
+                    "The server holds at most %s connections. Close some."
+                            .formatted(MAX_CONNECTIONS));
         handler.handle(exchange);
-        return request.keepsAlive() && exchange.getResponseCode() != -1;
+        return exchange.keepsAlive() && exchange.hasResponded();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package hearsay.simulations.serve.http;
 
-import com.sun.net.httpserver.HttpExchange;
 import java.util.Map;
 import java.util.Objects;
 
@@ -8,7 +7,7 @@ import java.util.Objects;
 ///
 /// @param pathParameters the values of the placeholders in the endpoint's path, by name
 /// @param fields the body of a POST request, and the query parameters of any other
-public record Request(Map<String, String> pathParameters, Fields fields, HttpExchange exchange) {
+public record Request(Map<String, String> pathParameters, Fields fields, Exchange exchange) {
 
     public String pathParameter(String name) {
         return Objects.requireNonNull(pathParameters.get(name));
