@@ -79,20 +79,18 @@
     <awaitility.version>4.4.1</awaitility.version>
     <archunit.version>1.5.1</archunit.version>
     <everit.version>1.14.8</everit.version>
-    <!-- These releases work with Spring Boot 3.5. The module dev, the kit's matrix and `check clients` use newer ones. -->
-    <lettuce.version>6.8.1.RELEASE</lettuce.version>
-    <jedis.version>6.2.0</jedis.version>
-    <!-- The tables in docs/results are measured with this version, and tests compare with them. -->
-    <redisson.version>4.8.0</redisson.version>
+    <lettuce.version>7.9.0.RELEASE</lettuce.version>
+    <jedis.version>8.0.2</jedis.version>
+    <redisson.version>4.9.0</redisson.version>
     <bucket4j.version>8.19.0</bucket4j.version>
-    <!-- Spring's libraries and ShedLock stay in the generation of Spring Boot 3.5, the oldest that the kit supports. -->
-    <shedlock.version>6.10.0</shedlock.version>
-    <spring-session.version>3.5.7</spring-session.version>
-    <spring-integration.version>6.5.10</spring-integration.version>
+    <shedlock.version>7.10.1</shedlock.version>
+    <spring-session.version>4.2.0</spring-session.version>
+    <spring-integration.version>7.2.1</spring-integration.version>
     <selenium.version>4.55.0</selenium.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <spring-data-redis.version>3.5.13</spring-data-redis.version>
-    <spring.version>6.2.19</spring.version>
+    <spring-data-redis.version>4.2.1</spring-data-redis.version>
+    <spring.version>7.1.1</spring.version>
+    <!-- The kit has a class for each generation of Spring Boot, and so compiles against both. -->
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-boot-4.version>4.2.1</spring-boot-4.version>
     <!-- Each version of Error Prone may add checks that fail the build, so update it in a change of its own. -->

@@ -16,9 +16,6 @@
 
   <properties>
     <it.jvms>3</it.jvms>
-    <!-- The simulator imitates these releases, and this module's tests compare it with them. -->
-    <lettuce.version>7.9.0.RELEASE</lettuce.version>
-    <jedis.version>8.0.2</jedis.version>
   </properties>
 
   <dependencies>

@@ -15,7 +15,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency>
-        <groupId>org.springframework.boot</groupId><artifactId>spring-boot-dependencies</artifactId><version>3.5.16</version>
+        <groupId>org.springframework.boot</groupId><artifactId>spring-boot-dependencies</artifactId><version>4.2.1</version>
         <type>pom</type><scope>import</scope>
       </dependency>
     </dependencies>
@@ -26,7 +26,7 @@
       <groupId>hearsay</groupId><artifactId>testkit</artifactId><version>${hearsay.version}</version><scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>6.2.0</version>
+      <groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>8.0.2</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-data-redis</artifactId>

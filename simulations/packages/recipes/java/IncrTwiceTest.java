@@ -12,7 +12,7 @@ class IncrTwiceTest {
     void jedis_applies_an_incr_twice_when_its_reply_is_lost(Cluster cluster) {
         var log = cluster.recordCommands();
         cluster.inject(ClientFault.dropReply().command("INCR").key("counter").times(1));
-        try (var jedis = new JedisCluster(HostAndPort.from(cluster.address()))) {
+        try (var jedis = RedisClusterClient.create(HostAndPort.from(cluster.address()))) {
             assertEquals(2, jedis.incr("counter"));
         }
         assertEquals(2, log.executions("INCR", "counter"));

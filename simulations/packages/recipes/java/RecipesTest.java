@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
-import redis.clients.jedis.JedisPooled;
+import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.params.SetParams;
 
@@ -28,7 +28,7 @@ class RecipesTest {
     }
 
     // Unsafe: jedis.incr("visits")
-    void countVisit(JedisPooled jedis, String requestId) {
+    void countVisit(RedisClient jedis, String requestId) {
         var script = "if redis.call('SADD', KEYS[2], ARGV[1]) == 1 then redis.call('INCR', KEYS[1]) end";
         jedis.eval(script, 2, "visits", "seen", requestId);
     }
@@ -45,7 +45,7 @@ class RecipesTest {
     }
 
     // Unsafe: return true after SET, without WAIT
-    boolean saveOrder(JedisPooled jedis) {
+    boolean saveOrder(RedisClient jedis) {
         try (var connection = new Jedis(jedis.getPool().getResource())) {
             connection.set("order", "12");
             return connection.waitReplicas(1, 100) == 1;
@@ -62,9 +62,9 @@ class RecipesTest {
     }
 
     // Unsafe: a timeout of 0, which waits forever
-    JedisPooled connect() {
+    RedisClient connect() {
         var config = DefaultJedisClientConfig.builder().socketTimeoutMillis(1000).build();
-        return new JedisPooled(HostAndPort.from(primary.address()), config);
+        return RedisClient.builder().hostAndPort(HostAndPort.from(primary.address())).clientConfig(config).build();
     }
 
     @Test
@@ -79,7 +79,7 @@ class RecipesTest {
     }
 
     // Unsafe: jedis.del("lock")
-    void unlock(JedisPooled jedis, String holder) {
+    void unlock(RedisClient jedis, String holder) {
         var script = "if redis.call('GET', KEYS[1]) == ARGV[1] then redis.call('DEL', KEYS[1]) end";
         jedis.eval(script, 1, "lock", holder);
     }

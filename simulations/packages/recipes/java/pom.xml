@@ -16,7 +16,7 @@
       <groupId>hearsay</groupId><artifactId>testkit</artifactId><version>0.1.0-SNAPSHOT</version><scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>6.2.0</version>
+      <groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>8.0.2</version>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>6.1.3</version><scope>test</scope>

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.HostAndPort;
-import redis.clients.jedis.JedisCluster;
+import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.params.SetParams;
 
@@ -23,7 +23,7 @@ class JedisLockTest {
     /** Fails: the lease expires while the holder is paused. */
     @Test
     void naive(Cluster cluster) throws Exception {
-        try (var jedis = new JedisCluster(HostAndPort.from(cluster.address()))) {
+        try (var jedis = RedisClusterClient.create(HostAndPort.from(cluster.address()))) {
             stock.check(JedisException.class, () -> withLock(jedis, stock::sell));
         }
     }
@@ -31,14 +31,14 @@ class JedisLockTest {
     @Test
     @Simulated(seeds = 1000, randomFaults = true)
     void fenced(Cluster cluster) throws Exception {
-        try (var jedis = new JedisCluster(HostAndPort.from(cluster.address()))) {
+        try (var jedis = RedisClusterClient.create(HostAndPort.from(cluster.address()))) {
             stock.check(
                     JedisException.class,
                     () -> withLock(jedis, () -> stock.sell(jedis.incr("{lock}:token"))));
         }
     }
 
-    private static void withLock(JedisCluster jedis, Stock.Sale sale) throws InterruptedException {
+    private static void withLock(RedisClusterClient jedis, Stock.Sale sale) throws InterruptedException {
         String owner = UUID.randomUUID().toString();
         if (jedis.set("lock", owner, SetParams.setParams().nx().px(5000)) == null) return;
         try {

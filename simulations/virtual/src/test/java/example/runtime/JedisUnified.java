@@ -7,11 +7,11 @@ import java.util.function.Function;
 import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.JedisCluster;
-import redis.clients.jedis.JedisSentineled;
+import redis.clients.jedis.RedisSentinelClient;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.commands.JedisCommands;
 
-/// `JedisSentineled`, or `JedisCluster` with periodic refresh and multi-node pipelines.
+/// `RedisSentinelClient`, or `JedisCluster` with periodic refresh and multi-node pipelines.
 public final class JedisUnified extends JedisCommandsClient {
 
     private UnifiedJedis jedis;
@@ -21,7 +21,12 @@ public final class JedisUnified extends JedisCommandsClient {
         var config = DefaultJedisClientConfig.builder().build();
         jedis =
                 topology == Topology.SENTINEL
-                        ? new JedisSentineled("mymaster", config, parse(addresses), config)
+                        ? RedisSentinelClient.builder()
+                                .masterName("mymaster")
+                                .sentinels(parse(addresses))
+                                .clientConfig(config)
+                                .sentinelClientConfig(config)
+                                .build()
                         : new JedisCluster(
                                 parse(addresses),
                                 config,

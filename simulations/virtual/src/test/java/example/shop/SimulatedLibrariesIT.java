@@ -6,7 +6,6 @@ import hearsay.simulations.junit.HearsayRedis;
 import hearsay.simulations.junit.Redis;
 import hearsay.simulations.junit.Simulated;
 import hearsay.tiers.ComputeOnly;
-import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisException;
 import java.time.Duration;
 import java.util.concurrent.Executor;
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.condition.EnabledForJreRange;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
-import redis.clients.jedis.JedisPooled;
+import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.exceptions.JedisException;
 
 /// Unmodified Lettuce and Jedis have the outcomes that `LibraryScenarioTest` expects of their
@@ -57,7 +56,7 @@ class SimulatedLibrariesIT {
     private static double withLettuce(Redis redis, Runnable fault, Runnable repair)
             throws InterruptedException {
         try (var client =
-                RedisClient.create(
+                io.lettuce.core.RedisClient.create(
                         "redis://%s?timeout=%sms".formatted(redis.address(), TIMEOUT_MILLIS))) {
             var commands = client.connect().sync();
             return finalShare(() -> commands.get("counter:1"), fault, repair);
@@ -70,7 +69,12 @@ class SimulatedLibrariesIT {
         // With its default of no limit, the pool spins while it waits.
         var pool = new GenericObjectPoolConfig<Connection>();
         pool.setMaxWait(Duration.ofHours(1));
-        try (var jedis = new JedisPooled(HostAndPort.from(redis.address()), config, pool)) {
+        try (var jedis =
+                RedisClient.builder()
+                        .hostAndPort(HostAndPort.from(redis.address()))
+                        .clientConfig(config)
+                        .poolConfig(pool)
+                        .build()) {
             return finalShare(() -> jedis.get("counter:1"), fault, repair);
         }
     }

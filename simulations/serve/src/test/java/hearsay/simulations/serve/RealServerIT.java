@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisCluster;
+import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.commands.ProtocolCommand;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -40,8 +41,8 @@ final class RealServerIT {
         var seed = new HostAndPort("127.0.0.1", group.port());
         return switch (group.json().getString("type")) {
             case "cluster" -> new JedisCluster(seed);
-            case "sentinel" -> new UnifiedJedis(URI.create(group.get("").getString("url")));
-            default -> new UnifiedJedis(seed);
+            case "sentinel" -> RedisClient.create(URI.create(group.get("").getString("url")));
+            default -> RedisClient.create(seed);
         };
     }
 

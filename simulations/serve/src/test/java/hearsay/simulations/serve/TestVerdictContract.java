@@ -19,8 +19,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisCluster;
-import redis.clients.jedis.JedisPooled;
 import redis.clients.jedis.Protocol;
+import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -517,7 +517,7 @@ abstract class TestVerdictContract {
         if (group.json().getString("type").equals("cluster"))
             return new JedisCluster(new HostAndPort("127.0.0.1", group.port()));
         var url = URI.create(group.get("").getString("url"));
-        return new JedisPooled(url.getHost(), url.getPort());
+        return RedisClient.create(url.getHost(), url.getPort());
     }
 
     private Object subscribe() {

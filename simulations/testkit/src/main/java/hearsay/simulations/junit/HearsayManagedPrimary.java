@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 ///
 ///     @Test
 ///     void survives_a_failover(ManagedPrimary primary) {
-///         try (var jedis = new JedisPooled(primary.host(), primary.port())) {
+///         try (var jedis = RedisClient.create(primary.host(), primary.port())) {
 ///             primary.failover();
 ///             …
 /// ```

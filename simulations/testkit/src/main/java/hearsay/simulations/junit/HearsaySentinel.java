@@ -17,7 +17,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 ///
 ///     @Test
 ///     void survives_a_failover(Sentinels sentinels) {
-///         try (var pool = new JedisSentinelPool(sentinels.masterName(), Set.copyOf(sentinels.addresses()))) {
+///         var addresses = sentinels.addresses().stream().map(HostAndPort::from).collect(toSet());
+///         try (var jedis = RedisSentinelClient.builder()
+///                 .masterName(sentinels.masterName()).sentinels(addresses).build()) {
 ///             sentinels.killMaster();
 ///             sentinels.awaitFailover();
 ///             …

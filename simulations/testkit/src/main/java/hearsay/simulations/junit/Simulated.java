@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 ///
 ///     @Test
 ///     void survives_a_failover(Cluster cluster) {
-///         try (var jedis = new JedisCluster(HostAndPort.from(cluster.address()))) {
+///         try (var jedis = RedisClusterClient.create(HostAndPort.from(cluster.address()))) {
 ///             …
 /// ```
 ///

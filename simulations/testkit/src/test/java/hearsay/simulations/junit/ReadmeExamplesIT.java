@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
-import redis.clients.jedis.JedisPooled;
+import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.params.SetParams;
 
@@ -61,7 +61,7 @@ final class ReadmeExamplesIT {
         }
 
         // Unsafe: jedis.incr("visits")
-        void countVisit(JedisPooled jedis, String requestId) {
+        void countVisit(RedisClient jedis, String requestId) {
             var script = "if redis.call('SADD', KEYS[2], ARGV[1]) == 1 then redis.call('INCR', KEYS[1]) end";
             jedis.eval(script, 2, "visits", "seen", requestId);
         }
@@ -78,7 +78,7 @@ final class ReadmeExamplesIT {
         }
 
         // Unsafe: return true after SET, without WAIT
-        boolean saveOrder(JedisPooled jedis) {
+        boolean saveOrder(RedisClient jedis) {
             try (var connection = new Jedis(jedis.getPool().getResource())) {
                 connection.set("order", "12");
                 return connection.waitReplicas(1, 100) == 1;
@@ -95,9 +95,9 @@ final class ReadmeExamplesIT {
         }
 
         // Unsafe: a timeout of 0, which waits forever
-        JedisPooled connect() {
+        RedisClient connect() {
             var config = DefaultJedisClientConfig.builder().socketTimeoutMillis(1000).build();
-            return new JedisPooled(HostAndPort.from(primary.address()), config);
+            return RedisClient.builder().hostAndPort(HostAndPort.from(primary.address())).clientConfig(config).build();
         }
 
         @Test
@@ -112,7 +112,7 @@ final class ReadmeExamplesIT {
         }
 
         // Unsafe: jedis.del("lock")
-        void unlock(JedisPooled jedis, String holder) {
+        void unlock(RedisClient jedis, String holder) {
             var script = "if redis.call('GET', KEYS[1]) == ARGV[1] then redis.call('DEL', KEYS[1]) end";
             jedis.eval(script, 1, "lock", holder);
         }
@@ -136,25 +136,28 @@ final class ReadmeExamplesIT {
         var unsafe =
                 new RecipesTest() {
                     @Override
-                    void countVisit(JedisPooled jedis, String requestId) {
+                    void countVisit(RedisClient jedis, String requestId) {
                         jedis.incr("visits");
                     }
 
                     @Override
-                    boolean saveOrder(JedisPooled jedis) {
+                    boolean saveOrder(RedisClient jedis) {
                         jedis.set("order", "12");
                         return true;
                     }
 
                     @Override
-                    JedisPooled connect() {
+                    RedisClient connect() {
                         var config =
                                 DefaultJedisClientConfig.builder().socketTimeoutMillis(0).build();
-                        return new JedisPooled(HostAndPort.from(primary.address()), config);
+                        return RedisClient.builder()
+                                .hostAndPort(HostAndPort.from(primary.address()))
+                                .clientConfig(config)
+                                .build();
                     }
 
                     @Override
-                    void unlock(JedisPooled jedis, String holder) {
+                    void unlock(RedisClient jedis, String holder) {
                         jedis.del("lock");
                     }
                 };

@@ -27,7 +27,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.JedisCluster;
-import redis.clients.jedis.JedisSentineled;
+import redis.clients.jedis.RedisSentinelClient;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /// Checks that unmodified client libraries connect to test nodes over TLS and reject invalid
@@ -79,14 +79,18 @@ final class TlsIT {
         void jedis_finds_new_master_after_failover(Sentinels sentinels) {
             var addresses = sentinels.addresses().stream().map(HostAndPort::from).collect(toSet());
             var config = tlsClientConfig(sentinels.tls().context());
-            try (var jedis =
-                    new JedisSentineled(sentinels.masterName(), config, addresses, config)) {
+            var builder =
+                    RedisSentinelClient.builder()
+                            .masterName(sentinels.masterName())
+                            .sentinels(addresses)
+                            .clientConfig(config)
+                            .sentinelClientConfig(config);
+            try (var jedis = builder.build()) {
                 jedis.set("order", "12");
                 sentinels.awaitReplicated();
                 sentinels.failover();
             }
-            try (var jedis =
-                    new JedisSentineled(sentinels.masterName(), config, addresses, config)) {
+            try (var jedis = builder.build()) {
                 assertThat(jedis.get("order")).isEqualTo("12");
             }
         }
