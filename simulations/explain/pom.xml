@@ -19,10 +19,6 @@
       <groupId>hearsay</groupId>
       <artifactId>simulator</artifactId>
     </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-csv</artifactId>
-    </dependency>
   </dependencies>
 
   <profiles>

@@ -1,11 +1,10 @@
 package hearsay.simulations.run;
 
 import hearsay.simulations.console.Table;
-import hearsay.simulations.console.statistics.MedianConfidenceInterval;
 import hearsay.simulations.console.statistics.Sample;
 import hearsay.simulations.run.realtime.Recovery;
 import hearsay.simulations.run.realtime.WorldKind;
-import hearsay.simulations.run.sample.KolmogorovSmirnov;
+import hearsay.simulations.simulator.judge.limit.MedianConfidenceInterval;
 import hearsay.simulations.simulator.judge.metric.MetricId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,6 +12,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.commons.statistics.inference.KolmogorovSmirnovTest;
+import org.apache.commons.statistics.inference.KolmogorovSmirnovTest.TwoResult;
+import org.apache.commons.statistics.inference.PValueMethod;
 
 /// Compares one scenario across several worlds, metric by metric. Distances are measured from
 /// virtual time or, if it was not run, from the first world.
@@ -85,14 +87,27 @@ public final class WorldComparison {
                                         .orElse(""),
                                 formatCell(stats.p90()),
                                 formatCell(stats.max())));
-        if (world == reference) {
-            cells.addAll(List.of("", ""));
-        } else {
-            KolmogorovSmirnov difference = KolmogorovSmirnov.of(reference.of(metric), values);
-            cells.add(String.format(Locale.ROOT, "%.2f", difference.distance()));
-            cells.add(formatPValue(difference));
-        }
+        Optional<TwoResult> difference = differenceOf(world, metric);
+        cells.add(difference.map(WorldComparison::formatDistance).orElse(""));
+        cells.add(difference.map(WorldComparison::formatPValue).orElse(""));
         return cells.toArray(new String[0]);
+    }
+
+    /// Returns the Kolmogorov-Smirnov distance from the reference, which takes two runs of each.
+    private Optional<TwoResult> differenceOf(WorldMetrics world, MetricId metric) {
+        if (world == reference || world.of(metric).size() < 2 || reference.of(metric).size() < 2)
+            return Optional.empty();
+        return Optional.of(compare(reference.of(metric), world.of(metric)));
+    }
+
+    private static TwoResult compare(List<Double> first, List<Double> second) {
+        return KolmogorovSmirnovTest.withDefaults()
+                .with(PValueMethod.EXACT)
+                .test(Sample.of(first).toArray(), Sample.of(second).toArray());
+    }
+
+    private static String formatDistance(TwoResult difference) {
+        return String.format(Locale.ROOT, "%.2f", difference.getStatistic());
     }
 
     /// Formats a number to the width of the column heading.
@@ -104,9 +119,9 @@ public final class WorldComparison {
         return String.format(Locale.ROOT, "%.0f to %.0f", interval.lower(), interval.to());
     }
 
-    private static String formatPValue(KolmogorovSmirnov difference) {
-        if (difference.probability() < 0.001) return "< 0.001";
-        return String.format(Locale.ROOT, "%.3f", difference.probability());
+    private static String formatPValue(TwoResult difference) {
+        if (difference.getPValue() < 0.001) return "< 0.001";
+        return String.format(Locale.ROOT, "%.3f", difference.getPValue());
     }
 
     /// Receives the distance from the reference world, for each metric and world.
@@ -117,17 +132,15 @@ public final class WorldComparison {
     void forEachDistance(DistanceConsumer distances) {
         for (MetricId metric : commonMetrics()) {
             for (WorldMetrics world : worlds) {
-                if (world == reference) continue;
-                KolmogorovSmirnov difference =
-                        KolmogorovSmirnov.of(reference.of(metric), world.of(metric));
+                Optional<TwoResult> difference = differenceOf(world, metric);
+                if (difference.isEmpty()) continue;
                 distances.accept(
                         metric.name(),
                         world.world(),
-                        String.format(
-                                Locale.ROOT,
-                                "%.2f (p %s)",
-                                difference.distance(),
-                                formatPValue(difference)));
+                        "%s (p %s)"
+                                .formatted(
+                                        formatDistance(difference.get()),
+                                        formatPValue(difference.get())));
             }
         }
     }
@@ -167,7 +180,7 @@ public final class WorldComparison {
                 Math.max(
                         Math.abs(interval.get().to() / truthInterval.get().lower() - 1),
                         Math.abs(interval.get().lower() / truthInterval.get().to() - 1));
-        KolmogorovSmirnov ksTest = KolmogorovSmirnov.of(referenceValues, truthValues);
+        TwoResult ksTest = compare(referenceValues, truthValues);
         return String.format(
                 Locale.ROOT,
                 "For the %s, %s is accurate to within %.0f %%: its median is %.1f %% %s than on %s, and the distributions %s (p %s).",
@@ -177,7 +190,7 @@ public final class WorldComparison {
                 Math.abs(100 * difference),
                 difference < 0 ? "lower" : "higher",
                 groundTruth.displayName(),
-                ksTest.probability() < 0.01 ? "differ" : "do not differ significantly",
+                ksTest.getPValue() < 0.01 ? "differ" : "do not differ significantly",
                 formatPValue(ksTest));
     }
 
@@ -213,11 +226,11 @@ public final class WorldComparison {
                         json.put("medianInterval", List.of(interval.lower(), interval.to())));
         json.put("p90", stats.p90());
         json.put("max", stats.max());
-        if (world != reference) {
-            KolmogorovSmirnov difference = KolmogorovSmirnov.of(reference.of(metric), values);
-            json.put("distance", difference.distance());
-            json.put("probability", difference.probability());
-        }
+        differenceOf(world, metric)
+                .ifPresent(difference -> {
+                    json.put("distance", difference.getStatistic());
+                    json.put("probability", difference.getPValue());
+                });
         json.put("runs", values);
         return json;
     }

@@ -3,7 +3,7 @@ package hearsay.simulations.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.simulations.console.IndentedJson;
-import hearsay.simulations.console.statistics.MedianConfidenceInterval;
+import hearsay.simulations.simulator.judge.limit.MedianConfidenceInterval;
 import hearsay.simulations.simulator.judge.metric.Metric;
 import hearsay.simulations.simulator.judge.metric.MetricId;
 import java.util.ArrayList;
@@ -70,14 +70,14 @@ class WorldComparisonTest {
     @Test
     void json_has_every_run_of_every_world() {
         var comparison =
-                new WorldComparison(List.of(world("virtual", 2, i -> i), world("jvms", 1, _ -> 7)));
+                new WorldComparison(List.of(world("virtual", 2, i -> i), world("jvms", 2, _ -> 7)));
         assertThat(IndentedJson.of(comparison.toJson("kill-master", Map.of("timeout", "2s"))))
                 .contains(
                         "\"scenario\": \"kill-master\"",
                         "\"timeout\": \"2s\"",
                         "\"distanceTo\": \"virtual\"",
                         "\"figure\": \"time to first write\"",
-                        "\"probability\": 0.666667");
+                        "\"probability\": 0.333333");
     }
 
     private static WorldMetrics world(String name, int runCount, IntToDoubleFunction millis) {

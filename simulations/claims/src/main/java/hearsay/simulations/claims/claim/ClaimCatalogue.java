@@ -101,7 +101,7 @@ public final class ClaimCatalogue {
 
     private static Claim readFile(Path file) {
         try {
-            return ClaimParser.parse(TextFileReader.readHocon(file), file.toString());
+            return ClaimParser.parse(TextFileReader.read(file), file.toString());
         } catch (InputException e) {
             throw new CommandFailedException(
                     CommandFailedException.INVALID_FILE, "Cannot read the claim " + e.getMessage());

@@ -11,6 +11,7 @@ import hearsay.simulations.simulator.answer.Outcome;
 import hearsay.simulations.simulator.command.sim.SeedsOption;
 import hearsay.simulations.simulator.command.sim.ServerOption;
 import hearsay.simulations.simulator.command.sim.SimCommand;
+import hearsay.simulations.simulator.command.sim.TerminalProgress;
 import hearsay.simulations.simulator.output.page.ReportOption;
 import hearsay.simulations.simulator.output.page.RunData;
 import hearsay.simulations.simulator.run.syntax.ScenarioFormatter;
@@ -151,7 +152,7 @@ public final class ClaimsCommand implements Callable<Integer> {
             generator += ", on " + names;
         }
         for (Claim claim : claims) {
-            try (var progress = new ProgressLine(spec.commandLine().getErr())) {
+            try (var progress = TerminalProgress.line()) {
                 ClaimOutcome outcome =
                         new ClaimExperiment(claim, scale(), firstSeed(), faults, progress::show)
                                 .on(servers.programs())

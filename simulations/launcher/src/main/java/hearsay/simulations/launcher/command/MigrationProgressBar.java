@@ -2,19 +2,16 @@ package hearsay.simulations.launcher.command;
 
 import hearsay.simulations.launcher.live.MoveProgress;
 import hearsay.simulations.launcher.process.reshard.SlotMover;
+import hearsay.simulations.simulator.command.sim.TerminalProgress;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import me.tongfei.progressbar.ProgressBar;
-import me.tongfei.progressbar.ProgressBarBuilder;
-import me.tongfei.progressbar.ProgressBarStyle;
-import org.jspecify.annotations.Nullable;
 
 /// A progress bar for slot migration, showing slots, keys, keys per second and time remaining. It
 /// always counts, but is drawn only on a terminal.
 public final class MigrationProgressBar implements SlotMover.MigrationListener, AutoCloseable {
 
-    private final @Nullable ProgressBar bar;
+    private final TerminalProgress bar;
     private final SlotMover.MigrationListener listener;
     private final AtomicLong movedKeyCount = new AtomicLong();
     private final long startNanos = System.nanoTime();
@@ -26,25 +23,15 @@ public final class MigrationProgressBar implements SlotMover.MigrationListener, 
     /// @param listener also receives all progress updates
     MigrationProgressBar(String taskName, long slotCount, SlotMover.MigrationListener listener) {
         this.listener = listener;
-        bar =
-                Boolean.getBoolean("hearsay.terminal")
-                        ? new ProgressBarBuilder()
-                                .setTaskName(taskName)
-                                .setInitialMax(slotCount)
-                                .setUnit(" slots", 1)
-                                .setStyle(ProgressBarStyle.ASCII)
-                                .setUpdateIntervalMillis(200)
-                                .clearDisplayOnFinish()
-                                .build()
-                        : null;
+        bar = TerminalProgress.bar(taskName, slotCount, "slots");
     }
 
     @Override
     public void keys(int moved) {
         long totalKeys = movedKeyCount.addAndGet(moved);
         listener.keys(moved);
-        if (bar != null)
-            bar.setExtraMessage(
+        if (TerminalProgress.isShown())
+            bar.show(
                     String.format(
                             Locale.ROOT,
                             " %,d keys, %,.0f keys/s",
@@ -55,7 +42,7 @@ public final class MigrationProgressBar implements SlotMover.MigrationListener, 
     @Override
     public void slots(int moved) {
         listener.slots(moved);
-        if (bar != null) bar.stepBy(moved);
+        bar.stepBy(moved);
     }
 
     private double elapsedSeconds() {
@@ -78,6 +65,6 @@ public final class MigrationProgressBar implements SlotMover.MigrationListener, 
 
     @Override
     public void close() {
-        if (bar != null) bar.close();
+        bar.close();
     }
 }

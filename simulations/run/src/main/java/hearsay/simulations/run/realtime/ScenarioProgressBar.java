@@ -1,19 +1,16 @@
 package hearsay.simulations.run.realtime;
 
+import hearsay.simulations.simulator.command.sim.TerminalProgress;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import me.tongfei.progressbar.ProgressBar;
-import me.tongfei.progressbar.ProgressBarBuilder;
-import me.tongfei.progressbar.ProgressBarStyle;
 import org.jspecify.annotations.Nullable;
 
-/// A progress bar for a scenario that runs in real time. It is shown only if standard error is a
-/// terminal, which the launcher indicates with the `hearsay.terminal` property.
+/// A progress bar for a scenario that runs in real time.
 public final class ScenarioProgressBar implements AutoCloseable {
 
-    private final @Nullable ProgressBar bar;
+    private final @Nullable TerminalProgress bar;
 
-    private ScenarioProgressBar(@Nullable ProgressBar bar) {
+    private ScenarioProgressBar(@Nullable TerminalProgress bar) {
         this.bar = bar;
     }
 
@@ -23,16 +20,7 @@ public final class ScenarioProgressBar implements AutoCloseable {
     }
 
     public static ScenarioProgressBar of(String scenario, Duration duration) {
-        if (!Boolean.getBoolean("hearsay.terminal")) return none();
-        return new ScenarioProgressBar(
-                new ProgressBarBuilder()
-                        .setTaskName(scenario)
-                        .setInitialMax(duration.toSeconds())
-                        .setUnit(" s", 1)
-                        .setStyle(ProgressBarStyle.ASCII)
-                        .setUpdateIntervalMillis(500)
-                        .clearDisplayOnFinish()
-                        .build());
+        return new ScenarioProgressBar(TerminalProgress.bar(scenario, duration.toSeconds(), "s"));
     }
 
     /// @param nanos time since the start of the scenario

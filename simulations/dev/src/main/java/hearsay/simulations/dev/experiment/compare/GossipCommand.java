@@ -9,7 +9,6 @@ import static hearsay.simulations.run.option.NumberOption.TIMEOUT;
 
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.console.Table;
-import hearsay.simulations.console.statistics.MedianConfidenceInterval;
 import hearsay.simulations.console.statistics.Sample;
 import hearsay.simulations.dev.experiment.compare.GossipTrial.Metric;
 import hearsay.simulations.faults.fault.Topology;
@@ -17,6 +16,7 @@ import hearsay.simulations.run.option.ExperimentOptions;
 import hearsay.simulations.run.realtime.PortRangeAllocator;
 import hearsay.simulations.run.realtime.ProcessGroup;
 import hearsay.simulations.run.realtime.WorldKind;
+import hearsay.simulations.simulator.judge.limit.MedianConfidenceInterval;
 import hearsay.simulations.simulator.run.MemoryEstimate;
 import hearsay.simulations.simulator.world.HeartbeatMode;
 import hearsay.simulations.simulator.world.World;

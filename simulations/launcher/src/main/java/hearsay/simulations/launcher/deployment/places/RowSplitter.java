@@ -1,5 +1,10 @@
 package hearsay.simulations.launcher.deployment.places;
 
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.dataformat.csv.CsvFactory;
+import com.fasterxml.jackson.dataformat.csv.CsvParser;
+import com.fasterxml.jackson.dataformat.csv.CsvSchema;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +16,9 @@ final class RowSplitter {
 
     private static final Pattern SEPARATORS = Pattern.compile("[\\s,;|\"'`=]+");
     private static final Pattern WORD = Pattern.compile("\\S+");
+
+    private static final Pattern CODE_MARK = Pattern.compile("[`']");
+    private static final CsvFactory CSV = new CsvFactory().enable(CsvParser.Feature.TRIM_SPACES);
 
     private RowSplitter() {}
 
@@ -25,20 +33,15 @@ final class RowSplitter {
     /// end.
     static List<String> splitDelimited(String row, char delimiter) {
         List<String> cells = new ArrayList<>();
-        var cell = new StringBuilder();
-        boolean isQuoted = false;
-        for (int i = row.startsWith("|") ? 1 : 0; i < row.length(); i++) {
-            char c = row.charAt(i);
-            if (c == '"') {
-                isQuoted = !isQuoted;
-            } else if (c == delimiter && !isQuoted) {
-                cells.add(cell.toString().strip());
-                cell.setLength(0);
-            } else if (c != '`' && c != '\'') {
-                cell.append(c);
-            }
+        try (CsvParser parser = CSV.createParser(row.startsWith("|") ? row.substring(1) : row)) {
+            parser.setSchema(CsvSchema.emptySchema().withColumnSeparator(delimiter));
+            while (parser.nextToken() != null)
+                if (parser.hasToken(JsonToken.VALUE_STRING))
+                    cells.add(CODE_MARK.matcher(parser.getText()).replaceAll("").strip());
+        } catch (IOException _) {
+            // Its quotes are unbalanced, so the row has no cells that could be trusted.
+            return List.of(row);
         }
-        cells.add(cell.toString().strip());
         while (!cells.isEmpty() && cells.getLast().isEmpty()) cells.removeLast();
         return cells;
     }

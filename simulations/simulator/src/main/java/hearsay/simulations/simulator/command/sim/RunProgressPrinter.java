@@ -1,6 +1,5 @@
 package hearsay.simulations.simulator.command.sim;
 
-import hearsay.simulations.console.TerminalWriter;
 import hearsay.simulations.simulator.run.RunProgress;
 import java.io.PrintWriter;
 import java.util.concurrent.Executors;
@@ -11,15 +10,14 @@ import java.util.concurrent.TimeUnit;
 /// and otherwise in a line each minute.
 final class RunProgressPrinter implements AutoCloseable {
 
-    private final boolean isTerminal = Boolean.getBoolean("hearsay.terminal");
+    private final TerminalProgress line = TerminalProgress.line();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final RunProgress progress = new RunProgress();
     private final PrintWriter errors;
-    private volatile boolean hasPrinted;
 
     RunProgressPrinter(PrintWriter errors) {
         this.errors = errors;
-        long seconds = isTerminal ? 2 : 60;
+        long seconds = TerminalProgress.isShown() ? 2 : 60;
         var _ = timer.scheduleWithFixedDelay(this::print, seconds, seconds, TimeUnit.SECONDS);
     }
 
@@ -28,16 +26,14 @@ final class RunProgressPrinter implements AutoCloseable {
     }
 
     private void print() {
-        hasPrinted = true;
-        if (isTerminal) TerminalWriter.clearLine(errors);
-        errors.print(progress.describe() + (isTerminal ? "" : "\n"));
+        if (TerminalProgress.isShown()) line.show(progress.describe());
+        else errors.println(progress.describe());
         errors.flush();
     }
 
     @Override
     public void close() {
         timer.close();
-        if (isTerminal && hasPrinted) TerminalWriter.clearLine(errors);
-        errors.flush();
+        line.close();
     }
 }

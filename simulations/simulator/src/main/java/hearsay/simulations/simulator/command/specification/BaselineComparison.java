@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
+import org.apache.commons.statistics.distribution.HypergeometricDistribution;
 
 /// Compares the runs of one test on a server with those on the baseline.
 ///
@@ -153,18 +153,9 @@ record BaselineComparison(Change change, String reason, Optional<Long> seed) {
     /// fail equally often (Fisher's exact test).
     private static double pValue(Count before, Count after) {
         Count all = before.plus(after);
-        double sum = 0;
-        for (int failed = after.failed(); failed <= Math.min(all.failed(), after.total()); failed++)
-            sum +=
-                    Math.exp(
-                            logChoose(after.total(), failed)
-                                    + logChoose(before.total(), all.failed() - failed)
-                                    - logChoose(all.total(), all.failed()));
-        return sum;
-    }
-
-    private static double logChoose(int n, int k) {
-        return IntStream.range(0, k).mapToDouble(i -> Math.log((n - i) / (i + 1.0))).sum();
+        if (all.total() == 0) return 1;
+        return HypergeometricDistribution.of(all.total(), all.failed(), after.total())
+                .survivalProbability(after.failed() - 1);
     }
 
     JsonObject toJson() {

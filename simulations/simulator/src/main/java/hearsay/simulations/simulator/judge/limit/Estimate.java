@@ -1,11 +1,11 @@
 package hearsay.simulations.simulator.judge.limit;
 
-import hearsay.simulations.console.statistics.MedianConfidenceInterval;
 import hearsay.simulations.console.statistics.Sample;
 import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.metric.Unit;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import org.apache.commons.statistics.descriptive.Variance;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /// A median or a mean, with its 95 % confidence interval. With too few runs, the interval has no
@@ -31,9 +31,7 @@ public record Estimate(double value, double low, double high) {
                             .orElseThrow();
             return new Estimate(value, interval.lower(), interval.to());
         }
-        double variance =
-                DoubleStream.of(values).map(each -> (each - value) * (each - value)).sum()
-                        / (values.length - 1);
+        double variance = Variance.of(values).getAsDouble();
         double margin =
                 TDistribution.of(values.length - 1).inverseCumulativeProbability(0.975)
                         * Math.sqrt(variance / values.length);

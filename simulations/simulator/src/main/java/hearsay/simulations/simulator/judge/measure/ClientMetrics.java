@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import org.apache.commons.numbers.arrays.Selection;
 
 /// Measures the service that the application got: its requests, their latency, and the outages.
 public final class ClientMetrics {
@@ -22,8 +23,8 @@ public final class ClientMetrics {
     private static final double NANOS_PER_MILLI = 1e6;
 
     private final ServiceHistory service;
-    private final long[] latenciesNanos;
-    private final long[] servedLatenciesNanos;
+    private final double[] latenciesNanos;
+    private final double[] servedLatenciesNanos;
     private int servedCount;
     private int sentCount;
     private int refusedCount;
@@ -37,8 +38,8 @@ public final class ClientMetrics {
     private ClientMetrics(ServiceHistory service) {
         this.service = service;
         dueCount = service.dueCount();
-        latenciesNanos = new long[service.requests().size()];
-        servedLatenciesNanos = new long[latenciesNanos.length];
+        latenciesNanos = new double[service.requests().size()];
+        servedLatenciesNanos = new double[latenciesNanos.length];
         service.requests().forEach(this::add);
     }
 
@@ -59,8 +60,10 @@ public final class ClientMetrics {
         boolean isServed = request.outcome().isServed();
         if (!isServed) cutOffCount += request.count();
         if (!request.wasSent()) return;
-        latenciesNanos[sentCount++] = request.endNanos() - request.dueNanos();
-        if (isServed) servedLatenciesNanos[servedCount++] = request.endNanos() - request.dueNanos();
+        latenciesNanos[sentCount++] = (double) (request.endNanos() - request.dueNanos());
+        if (isServed)
+            servedLatenciesNanos[servedCount++] =
+                    (double) (request.endNanos() - request.dueNanos());
         else if (request.outcome() instanceof OperationOutcome.Refused) refusedCount++;
         else unansweredCount++;
     }
@@ -125,14 +128,20 @@ public final class ClientMetrics {
     }
 
     /// Returns a percentile of all sent requests, of which only `count` have a finite latency.
-    private double percentileMillis(int percent, long[] nanos, int count) {
+    private double percentileMillis(int percent, double[] nanos, int count) {
         return Sample.percentile(
                         percent,
                         sentCount,
                         index ->
                                 index < count
-                                        ? (double) QuickSelect.select((int) index, nanos, count)
+                                        ? select((int) index, nanos, count)
                                         : Double.POSITIVE_INFINITY)
                 / NANOS_PER_MILLI;
+    }
+
+    /// Returns the value that would be at an index if the first `count` were sorted.
+    private static double select(int index, double[] values, int count) {
+        Selection.select(values, 0, count, index);
+        return values[index];
     }
 }

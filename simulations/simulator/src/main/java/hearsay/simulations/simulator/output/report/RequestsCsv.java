@@ -4,9 +4,8 @@ import hearsay.simulations.observer.eventlog.ScenarioClock;
 import hearsay.simulations.simulator.judge.history.Request;
 import hearsay.simulations.simulator.judge.shard.ServiceHistory;
 import java.io.IOException;
-import java.io.Writer;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /// Writes the requests of a run, from which its client metrics can be recounted.
 final class RequestsCsv {
@@ -17,16 +16,25 @@ final class RequestsCsv {
 
     static void write(ServiceHistory service, ScenarioClock clock, Path directory)
             throws IOException {
-        try (Writer out = Files.newBufferedWriter(directory.resolve(FILE))) {
-            out.append("client,key,kind,count,due,sent,end,deadline,error,fate\n");
-            for (Request request : service.requests())
-                out.append(format(request, clock)).append('\n');
+        try (var out = new CsvFile(directory.resolve(FILE))) {
+            out.writeRow(
+                    List.of(
+                            "client",
+                            "key",
+                            "kind",
+                            "count",
+                            "due",
+                            "sent",
+                            "end",
+                            "deadline",
+                            "error",
+                            "fate"));
+            for (Request request : service.requests()) out.writeRow(cellsOf(request, clock));
         }
     }
 
-    private static String format(Request request, ScenarioClock clock) {
-        return String.join(
-                ",",
+    private static List<String> cellsOf(Request request, ScenarioClock clock) {
+        return List.of(
                 Integer.toString(request.operation().client()),
                 request.operation().key(),
                 request.writes() ? "write" : "read",

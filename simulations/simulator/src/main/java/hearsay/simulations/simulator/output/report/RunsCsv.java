@@ -7,13 +7,11 @@ import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.metric.Reading;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Writes `runs.csv`, with one row for each run: its settings, seed, verdict and metrics.
@@ -29,9 +27,9 @@ public final class RunsCsv {
                         .flatMap(run -> idsWithValue(run.readings()))
                         .distinct()
                         .toList();
-        try (var out = Files.newBufferedWriter(directory.resolve(FILE))) {
-            out.write(
-                    line(
+        try (var out = new CsvFile(directory.resolve(FILE))) {
+            out.writeRow(
+                    concatenate(
                             Stream.of(
                                     settingsOf(points.getFirst()).keySet(),
                                     List.of("seed", "verdict"),
@@ -54,8 +52,8 @@ public final class RunsCsv {
                                                             || run.readings().ids().isEmpty()
                                                     ? ""
                                                     : "completed");
-                    out.write(
-                            line(
+                    out.writeRow(
+                            concatenate(
                                     Stream.of(
                                             settingsOf(point).values(),
                                             List.of(
@@ -98,16 +96,7 @@ public final class RunsCsv {
                 : BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
     }
 
-    private static String line(Stream<Collection<String>> parts) {
-        return parts.flatMap(Collection::stream)
-                .map(RunsCsv::escape)
-                .collect(Collectors.joining(",", "", "\n"));
-    }
-
-    /// A spreadsheet evaluates text that starts like a formula, unless an apostrophe comes first.
-    static String escape(String cell) {
-        String text =
-                cell.matches("(?s)\\s*[-+=@].*") && !cell.matches("-[0-9.]+") ? "'" + cell : cell;
-        return text.matches("[^\",;\t\r\n]*") ? text : '"' + text.replace("\"", "\"\"") + '"';
+    private static List<String> concatenate(Stream<Collection<String>> parts) {
+        return parts.flatMap(Collection::stream).toList();
     }
 }

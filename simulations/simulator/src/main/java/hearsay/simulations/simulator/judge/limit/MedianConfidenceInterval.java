@@ -1,7 +1,8 @@
-package hearsay.simulations.console.statistics;
+package hearsay.simulations.simulator.judge.limit;
 
 import java.util.List;
 import java.util.Optional;
+import org.apache.commons.statistics.distribution.BinomialDistribution;
 
 /// A distribution-free 95 % confidence interval for the median of a sample.
 ///
@@ -23,16 +24,8 @@ public record MedianConfidenceInterval(double lower, double to) {
     }
 
     /// Returns the largest rank k such that fewer than k values lie on a given side of the median
-    /// with a probability of at most 2.5 %. Uses logarithms, because 0.5 to the power of several
-    /// thousand underflows a `double`.
+    /// with a probability of at most 2.5 %.
     private static int rank(int count) {
-        double cumulativeProbability = 0;
-        double logBinomial = 0;
-        for (int k = 0; k < count; k++) {
-            cumulativeProbability += Math.exp(logBinomial - count * Math.log(2));
-            if (cumulativeProbability > ALPHA / 2) return k;
-            logBinomial += Math.log(count - k) - Math.log(k + 1);
-        }
-        return 0;
+        return BinomialDistribution.of(count, 0.5).inverseCumulativeProbability(ALPHA / 2);
     }
 }
