@@ -17,7 +17,7 @@
   <dependencies>
     <dependency>
       <groupId>hearsay</groupId>
-      <artifactId>client</artifactId>
+      <artifactId>sentinel</artifactId>
     </dependency>
   </dependencies>
 </project>

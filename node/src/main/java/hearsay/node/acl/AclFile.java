@@ -1,6 +1,5 @@
 package hearsay.node.acl;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +24,7 @@ public record AclFile(Map<String, Rights> users, String errors) {
         int lineNumber = 0;
         for (var line : text.split("\n", -1)) {
             lineNumber++;
-            var tokens = new ArrayList<>(List.of(line.strip().split(" ", -1)));
+            var tokens = split(line);
             if (tokens.equals(List.of(""))) continue;
             var location = name + ":" + lineNumber;
             if (tokens.size() < 2 || !tokens.getFirst().equals("user")) {
@@ -47,6 +46,11 @@ public record AclFile(Map<String, Rights> users, String errors) {
         }
         if (!errors.isEmpty()) errors.append(NOTHING_CHANGED);
         return new AclFile(users, errors.toString());
+    }
+
+    /// Splits a line into its words. Unlike redis.conf, the file has no quotes and no comments.
+    public static List<String> split(String line) {
+        return List.of(line.strip().split(" ", -1));
     }
 
     /// Applies a user's rules. Reports every unknown command, but only the first other error, and

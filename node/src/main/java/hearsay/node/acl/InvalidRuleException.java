@@ -53,9 +53,10 @@ public final class InvalidRuleException extends RuntimeException {
         return rule;
     }
 
-    /// Returns the rule with any password redacted, for logs and terminals.
+    /// Returns the rule with any password redacted, for logs and terminals. A word that is no rule
+    /// may be a password without its `>`, or the part of one after a space.
     public String redactedRule() {
-        return redact(rule);
+        return reason == Reason.SYNTAX ? "(redacted)" : redact(rule);
     }
 
     /// Redacts the password in a rule, if it has one.

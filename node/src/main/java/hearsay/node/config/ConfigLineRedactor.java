@@ -11,10 +11,9 @@ final class ConfigLineRedactor {
     private static final Pattern DIRECTIVE_NAME =
             Pattern.compile("[\\s\"']*(?:sentinel[\\s\"']+)?([\\w-]*)", Pattern.CASE_INSENSITIVE);
 
-    private static final Pattern USER = Pattern.compile("user", Pattern.CASE_INSENSITIVE);
-
-    /// Matches a password or password hash in a user's rules, which follows one of `> < # !`.
-    private static final Pattern USER_PASSWORD = Pattern.compile("(?s)([\\s\"'])[><#!].*");
+    /// Matches the start of a `user` line, up to the user's name. A mistyped rule can hold a
+    /// password anywhere.
+    private static final Pattern USER_NAME = Pattern.compile("\\S+\\s+[\\w\"'.:@-]+");
 
     private ConfigLineRedactor() {}
 
@@ -22,11 +21,12 @@ final class ConfigLineRedactor {
         var matcher = DIRECTIVE_NAME.matcher(line);
         if (!matcher.lookingAt()) return line;
         var name = matcher.group(1);
-        if (USER.matcher(name).matches()) {
-            return USER_PASSWORD.matcher(line).replaceFirst("$1(redacted)");
+        if (matcher.end() == line.length()) return line;
+        if (name.equalsIgnoreCase("user")) {
+            var user = USER_NAME.matcher(line);
+            return line.substring(0, user.lookingAt() ? user.end() : matcher.end()) + " (redacted)";
         }
-        if (!isSecret(ConfigTokenizer.toLowerCase(name)) || matcher.end() == line.length())
-            return line;
+        if (!isSecret(ConfigTokenizer.toLowerCase(name))) return line;
         return line.substring(0, matcher.end()) + " (redacted)";
     }
 

@@ -28,10 +28,10 @@ final class ConfigText {
         return ConfigTokenizer.splitOn(text.toString(), '\n');
     }
 
-    /// Returns a readable location, such as `line 3 of redis.conf`, for the line at this index.
-    String locationOf(int index) {
+    ConfigLines.Line lineAt(int index, String content, List<String> words) {
         Origin source = new Origin(0, "");
         for (Origin origin : origins) if (origin.firstLineIndex <= index) source = origin;
-        return "line " + (index - source.firstLineIndex + 1) + " of " + source.name;
+        return new ConfigLines.Line(
+                words, content, index + 1, source.name, index - source.firstLineIndex + 1);
     }
 }

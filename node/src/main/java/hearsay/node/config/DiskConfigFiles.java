@@ -39,6 +39,19 @@ public record DiskConfigFiles(Path baseDirectory, InputStream input) implements 
 
     @Override
     public List<String> glob(String pattern) {
+        return matching(pattern).stream().filter(path -> !isDirectory(path)).toList();
+    }
+
+    /// Returns whether a path or a pattern names a directory.
+    public boolean hasDirectory(String pattern) {
+        return matching(pattern).stream().anyMatch(this::isDirectory);
+    }
+
+    private boolean isDirectory(String path) {
+        return Files.isDirectory(resolve(path));
+    }
+
+    private List<String> matching(String pattern) {
         List<String> matches = List.of(pattern.startsWith("/") ? "/" : "");
         for (String segment : ConfigTokenizer.splitOn(pattern, '/')) {
             if (!segment.isEmpty())
@@ -75,17 +88,18 @@ public record DiskConfigFiles(Path baseDirectory, InputStream input) implements 
     private List<String> matchingChildren(String parent, String segment) {
         String prefix = parent.isEmpty() || parent.endsWith("/") ? parent : parent + "/";
         List<String> matches = new ArrayList<>();
-        if (!isPattern(segment)) {
+        if (!ConfigLines.isPattern(segment)) {
             if (Files.exists(resolve(prefix + segment))) matches.add(prefix + segment);
             return matches;
         }
+        // A shell's pattern negates with `!`, and that of KEYS with `^`.
+        byte[] pattern = segment.replace("[!", "[^").getBytes(ISO_8859_1);
         try (DirectoryStream<Path> children = Files.newDirectoryStream(resolve(prefix))) {
             for (Path child : children) {
                 String path = FileNames.of(child);
                 String name = path.substring(path.lastIndexOf('/') + 1);
                 boolean hidden = name.startsWith(".") && !segment.startsWith(".");
-                if (!hidden
-                        && Glob.matches(segment.getBytes(ISO_8859_1), name.getBytes(ISO_8859_1))) {
+                if (!hidden && Glob.matches(pattern, name.getBytes(ISO_8859_1))) {
                     matches.add(prefix + name);
                 }
             }
@@ -97,10 +111,6 @@ public record DiskConfigFiles(Path baseDirectory, InputStream input) implements 
 
     private Path resolve(String path) {
         return FileNames.toPath(path.startsWith("/") ? path : workingDirectory() + "/" + path);
-    }
-
-    private static boolean isPattern(String segment) {
-        return segment.contains("*") || segment.contains("?") || segment.contains("[");
     }
 
     private static IOException withErrnoMessage(IOException error) {

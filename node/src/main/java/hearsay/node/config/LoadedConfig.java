@@ -9,20 +9,14 @@ import java.util.Optional;
 ///   no file
 /// @param warnings log lines, one for each directive that has no effect
 /// @param renames the `rename-command` directives, in order
-/// @param sentinel the `sentinel` lines, if sentinel.conf was read
+/// @param sentinel the `sentinel` lines, which are left for a Sentinel to parse
 public record LoadedConfig(
         Settings settings,
         Optional<String> file,
         List<String> warnings,
         List<Rename> renames,
-        List<SentinelLine> sentinel) {
+        List<ConfigLines.Line> sentinel) {
 
     /// A `rename-command` directive. An empty new name disables the command.
     public record Rename(String command, String newName) {}
-
-    /// A `sentinel` line, left for Sentinel to parse.
-    ///
-    /// @param args the words after `sentinel`
-    /// @param location the line's location for error messages; see [RedisConf#fatalError]
-    public record SentinelLine(List<String> args, String line, int lineNumber, String location) {}
 }

@@ -6,7 +6,6 @@ import hearsay.node.acl.InvalidRuleException;
 import hearsay.node.acl.RuleParser;
 import hearsay.node.acl.Users;
 import hearsay.node.config.LoadedConfig.Rename;
-import hearsay.node.config.LoadedConfig.SentinelLine;
 import hearsay.node.version.ServerVersion;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -39,12 +38,11 @@ public final class RedisConf {
     public static final String VERSION_LINE =
             "Redis server v=" + REDIS_VERSION + " sha=00000000:0 malloc=jvm bits=64 build=hearsay";
 
+    private static final String FATAL_HEADING =
+            "\n*** FATAL CONFIG FILE ERROR (Redis " + REDIS_VERSION + ") ***\n";
     private static final String BAD_DIRECTIVE = "Bad directive or wrong number of arguments";
 
     private static final String NO_SUCH_COMMAND = "No such command in rename-command";
-
-    /// Maximum include depth. In practice only a file that includes itself reaches it.
-    private static final int MAX_INCLUDE_DEPTH = 32;
 
     private static final Set<String> DEPRECATED_DIRECTIVES =
             new TreeSet<>(
@@ -78,7 +76,7 @@ public final class RedisConf {
     private final Set<String> removedCommands = new TreeSet<>();
     private final Set<String> addedCommands = new TreeSet<>();
     private final List<UserLine> users = new ArrayList<>();
-    private final List<SentinelLine> sentinelLines = new ArrayList<>();
+    private final List<ConfigLines.Line> sentinelLines = new ArrayList<>();
     private boolean hasStoredSeparateElections;
     private boolean modulesLoaded;
     private boolean modulesConfigured;
@@ -123,27 +121,36 @@ public final class RedisConf {
 
     /// Returns Redis' fatal error for a line, plus its location. Unlike Redis, it redacts
     /// passwords.
-    public static ConfigException fatalError(
-            int lineNumber, String line, String reason, String location) {
-        return fatalError(
+    public static ConfigException fatalError(ConfigLines.Line line, String reason) {
+        return fatalError(line, reason, line.location());
+    }
+
+    private static ConfigException fatalError(
+            ConfigLines.Line line, String reason, String location) {
+        String details =
                 """
                 Reading the configuration file, at line %s
                 >>> '%s'
                 %s
                 (%s)\
                 """
-                        .formatted(lineNumber, ConfigLineRedactor.of(line), reason, location));
+                        .formatted(
+                                line.number(),
+                                ConfigLineRedactor.of(line.text()),
+                                reason,
+                                location);
+        return new ConfigException(FATAL_HEADING + details + "\n", reason, line);
     }
 
     private LoadedConfig read(CommandLine commandLine) {
         Optional<String> path =
                 commandLine.file().map(file -> toAbsolutePath(files.workingDirectory(), file));
-        ConfigText text = new ConfigText();
-        path.ifPresent(file -> appendFiles(file, text));
+        var source = new ServerSource();
+        ConfigText text = ConfigLines.concatenate(path.map(this::expand).orElse(List.of()), source);
         if (commandLine.readsStandardInput()) appendStandardInput(text);
         text.endLine();
         text.append("the command-line options", commandLine.options());
-        readLines(text, 0);
+        ConfigLines.read(text, source, 0);
         validate();
         settings.refresh();
         if (hasStoredSeparateElections && settings.cluster().rules() == RuleName.REDIS) {
@@ -160,54 +167,29 @@ public final class RedisConf {
         return new LoadedConfig(settings, path, List.copyOf(warnings), renames, sentinelLines);
     }
 
-    private void readLines(ConfigText text, int depth) {
-        List<String> lines = text.lines();
-        for (int i = 0; i < lines.size(); i++) {
-            String line = ConfigTokenizer.trim(lines.get(i));
-            if (line.isEmpty() || line.startsWith("#")) continue;
-            List<String> args = ConfigTokenizer.split(line);
-            if (args != null && isInclude(args)) {
-                if (depth == MAX_INCLUDE_DEPTH) {
-                    throw fatalError(
-                            i + 1,
-                            line,
-                            "Too many nested includes: check for a file that includes itself",
-                            text.locationOf(i));
-                }
-                include(args.get(1), depth);
-                continue;
-            }
-            try {
-                if (args == null)
-                    throw new ConfigException("Unbalanced quotes in configuration line");
-                if (args.isEmpty()) continue;
-                String name = ConfigTokenizer.toLowerCase(args.getFirst());
-                if (sentinel && name.equals("sentinel") && args.size() > 1) {
-                    sentinelLines.add(
-                            new SentinelLine(dropFirst(args), line, i + 1, text.locationOf(i)));
-                } else if (name.equals("user") && args.size() > 1) {
-                    users.add(parseUserLine(args, text.locationOf(i)));
-                } else {
-                    if (name.equals("rename-command") && args.size() == 3)
-                        deferredRenameErrors.put(
-                                ConfigTokenizer.toLowerCase(args.get(1)),
-                                fatalError(i + 1, line, NO_SUCH_COMMAND, text.locationOf(i)));
-                    if (DirectiveTable.isNewerThanDefault(name))
-                        deferredDirectiveErrors.putIfAbsent(
-                                name,
-                                fatalError(
-                                        i + 1,
-                                        line,
-                                        BAD_DIRECTIVE,
-                                        text.locationOf(i)
-                                                + "; hearsay-version "
-                                                + DirectiveTable.versionsWith(name)
-                                                + " has it"));
-                    readDirective(name, args, i + 1, line, text.locationOf(i));
-                }
-            } catch (ConfigException reason) {
-                throw fatalError(i + 1, line, reason.text(), text.locationOf(i));
-            }
+    private void readLine(ConfigLines.Line line) {
+        List<String> args = line.words();
+        String name = ConfigTokenizer.toLowerCase(args.getFirst());
+        if (sentinel && name.equals("sentinel") && args.size() > 1) {
+            sentinelLines.add(line);
+        } else if (name.equals("user") && args.size() > 1) {
+            users.add(parseUserLine(args, line.location()));
+        } else {
+            if (name.equals("rename-command") && args.size() == 3)
+                deferredRenameErrors.put(
+                        ConfigTokenizer.toLowerCase(args.get(1)),
+                        fatalError(line, NO_SUCH_COMMAND));
+            if (DirectiveTable.isNewerThanDefault(name))
+                deferredDirectiveErrors.putIfAbsent(
+                        name,
+                        fatalError(
+                                line,
+                                BAD_DIRECTIVE,
+                                "%s; hearsay-version %s has it"
+                                        .formatted(
+                                                line.location(),
+                                                DirectiveTable.versionsWith(name))));
+            readDirective(name, line);
         }
     }
 
@@ -236,8 +218,8 @@ public final class RedisConf {
         return new UserLine(name, rules, location);
     }
 
-    private void readDirective(
-            String name, List<String> args, int lineNumber, String line, String location) {
+    private void readDirective(String name, ConfigLines.Line line) {
+        List<String> args = line.words();
         Directive<?> directive = Directives.find(name);
         if (directive != null && NewerDirectives.gainsValues(name)) {
             set(Objects.requireNonNull(DirectiveTable.findInNewestVersion(name)), args);
@@ -247,7 +229,7 @@ public final class RedisConf {
                         try {
                             set(DirectiveTable.of(version).require(name), args);
                         } catch (ConfigException reason) {
-                            throw fatalError(lineNumber, line, reason.text(), location);
+                            throw fatalError(line, reason.text());
                         }
                     });
         } else if (directive != null) {
@@ -310,24 +292,32 @@ public final class RedisConf {
         return ServerVersion.lines().stream().anyMatch(version -> isCommand.test(version, name));
     }
 
-    private void include(String file, int depth) {
-        ConfigText text = new ConfigText();
-        appendFiles(DirectiveValues.resolvePath(settings.getString("dir"), file), text);
-        readLines(text, depth + 1);
+    private List<String> expand(String path) {
+        return ConfigLines.isPattern(path) ? files.glob(path) : List.of(path);
     }
 
-    private void appendFiles(String path, ConfigText text) {
-        boolean isGlob = path.contains("*") || path.contains("?") || path.contains("[");
-        for (String file : isGlob ? files.glob(path) : List.of(path)) {
+    private final class ServerSource implements ConfigLines.Source {
+
+        @Override
+        public List<String> find(ConfigLines.Line include) {
+            return expand(
+                    DirectiveValues.resolvePath(settings.getString("dir"), include.words().get(1)));
+        }
+
+        @Override
+        public String read(String file) {
             try {
-                text.append(file, files.read(file));
+                return files.read(file);
             } catch (IOException error) {
                 throw new ConfigException(
-                        "Fatal error, can't open config file '"
-                                + file
-                                + "': "
-                                + error.getMessage());
+                        "Fatal error, can't open config file '%s': %s"
+                                .formatted(file, error.getMessage()));
             }
+        }
+
+        @Override
+        public void accept(ConfigLines.Line line) {
+            readLine(line);
         }
     }
 
@@ -417,16 +407,7 @@ public final class RedisConf {
     }
 
     private static ConfigException fatalError(String reason) {
-        return new ConfigException(
-                "\n*** FATAL CONFIG FILE ERROR (Redis "
-                        + REDIS_VERSION
-                        + ") ***\n"
-                        + reason
-                        + "\n");
-    }
-
-    private static boolean isInclude(List<String> args) {
-        return args.size() == 2 && ConfigTokenizer.toLowerCase(args.getFirst()).equals("include");
+        return new ConfigException(FATAL_HEADING + reason + "\n", reason, null);
     }
 
     private static List<String> dropFirst(List<String> args) {

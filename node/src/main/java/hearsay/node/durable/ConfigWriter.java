@@ -14,6 +14,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.persistence.typed.PersistenceId;
 import akka.util.ByteString;
+import hearsay.node.config.ByteStrings;
 import hearsay.node.disk.AtomicFile;
 import hearsay.node.disk.BackgroundIo;
 import java.io.IOException;
@@ -35,7 +36,12 @@ public final class ConfigWriter extends AbstractBehavior<ConfigWriter.Command> {
 
     /// @param sync true if the text must survive a power failure; it always survives a process
     ///   crash
-    public record Save(String text, boolean sync, ActorRef<Response> replyTo) implements Command {}
+    public record Save(String text, boolean sync, ActorRef<Response> replyTo) implements Command {
+
+        public byte[] bytes() {
+            return ByteStrings.encode(text);
+        }
+    }
 
     private record WriteCompleted() implements Command {}
 
@@ -103,13 +109,13 @@ public final class ConfigWriter extends AbstractBehavior<ConfigWriter.Command> {
         if (!save.sync && pendingSaves.isEmpty()) return writeUnsynced(save);
         pendingSaves.add(save);
         writer.tell(
-                new ConfigState.Write(ByteString.fromString(save.text, UTF_8), completionAdapter));
+                new ConfigState.Write(ByteString.fromArrayUnsafe(save.bytes()), completionAdapter));
         return this;
     }
 
     private Behavior<Command> writeUnsynced(Save save) {
         try {
-            file.replaceUnsynced(save.text.getBytes(UTF_8));
+            file.replaceUnsynced(save.bytes());
             save.replyTo.tell(new Saved());
         } catch (IOException error) {
             failureReason = ConfigState.reasonOf(error);

@@ -1,9 +1,6 @@
 package hearsay.node.config;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,15 +15,6 @@ class ConfigFileDecoderTest {
     void strips_byte_order_mark() {
         assertThat(ConfigFileDecoder.of(("\uFEFF" + TEXT).getBytes(UTF_8)))
                 .isEqualTo(UTF_8_AS_LATIN_1);
-    }
-
-    @Test
-    void converts_utf_16_to_utf_8() {
-        assertThat(ConfigFileDecoder.of(TEXT.getBytes(UTF_16))).isEqualTo(UTF_8_AS_LATIN_1);
-        assertThat(ConfigFileDecoder.of(("\uFEFF" + TEXT).getBytes(UTF_16LE)))
-                .isEqualTo(UTF_8_AS_LATIN_1);
-        assertThat(ConfigFileDecoder.of(TEXT.getBytes(UTF_16LE))).isEqualTo(UTF_8_AS_LATIN_1);
-        assertThat(ConfigFileDecoder.of(TEXT.getBytes(UTF_16BE))).isEqualTo(UTF_8_AS_LATIN_1);
     }
 
     @Test

@@ -245,8 +245,8 @@ class RedisConfTest {
     void redacts_passwords_in_user_line_errors() {
         assertThatThrownBy(() -> load("port 7000\nuser app on >secret perhaps\n"))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("at line 2\n>>> 'user app on (redacted)'\n")
-                .hasMessageContaining("Error in user declaration 'perhaps': Syntax error")
+                .hasMessageContaining("at line 2\n>>> 'user app (redacted)'\n")
+                .hasMessageContaining("Error in user declaration '(redacted)': Syntax error")
                 .hasMessageNotContaining("secret");
         assertThatThrownBy(() -> load("user app <secret\n"))
                 .hasMessageContaining("Error in user declaration '<(redacted)': The password")
@@ -267,7 +267,7 @@ class RedisConfTest {
                 "require-pass secret,                require-pass (redacted)",
                 "masterauth \"secret,                masterauth (redacted)",
                 "tls-key-file-pass \"secret,         tls-key-file-pass (redacted)",
-                "user app on \">secret,              user app on \"(redacted)",
+                "user app on \">secret,              user app (redacted)",
                 "sentinel auth-pass main \"secret,   sentinel auth-pass (redacted)"
             })
     void redacts_password_in_malformed_line_error(String line, String redacted) {
@@ -329,11 +329,12 @@ class RedisConfTest {
 
         assertThat(loaded.sentinel())
                 .containsExactly(
-                        new LoadedConfig.SentinelLine(
-                                List.of("monitor", "mine", "127.0.0.1", "1", "2"),
+                        new ConfigLines.Line(
+                                List.of("sentinel", "monitor", "mine", "127.0.0.1", "1", "2"),
                                 "sentinel monitor mine 127.0.0.1 1 2",
                                 2,
-                                "line 2 of /etc/sentinel.conf"));
+                                "/etc/sentinel.conf",
+                                2));
     }
 
     @Test

@@ -1,8 +1,8 @@
 package hearsay.sentinel.config;
 
 import hearsay.node.config.ByteStrings;
+import hearsay.node.config.ConfigLines.Line;
 import hearsay.node.config.LoadedConfig;
-import hearsay.node.config.LoadedConfig.SentinelLine;
 import hearsay.node.config.RedisConf;
 import hearsay.sentinel.member.SentinelMachine;
 import hearsay.sentinel.member.SentinelSettings;
@@ -57,11 +57,11 @@ public final class SentinelConf {
     /// @throws hearsay.node.config.ConfigException with the fatal message to print: the line, its
     ///   number, its location and the error
     public static SentinelSettings read(LoadedConfig config, SentinelMachine machine) {
-        var globalLines = new ArrayList<SentinelLine>();
-        var monitorLines = new ArrayList<SentinelLine>();
-        var masterLines = new ArrayList<SentinelLine>();
+        var globalLines = new ArrayList<Line>();
+        var monitorLines = new ArrayList<Line>();
+        var masterLines = new ArrayList<Line>();
         for (var line : config.sentinel()) {
-            var name = line.args().getFirst().toLowerCase(Locale.ROOT);
+            var name = line.words().get(1).toLowerCase(Locale.ROOT);
             if (name.equals("monitor")) monitorLines.add(line);
             else if (GLOBAL_DIRECTIVES.contains(name)) globalLines.add(line);
             else masterLines.add(line);
@@ -84,18 +84,17 @@ public final class SentinelConf {
                 .withLogLevel(config.settings().server().loglevel());
     }
 
-    private static List<String> decodeArgs(SentinelLine line) {
-        return line.args().stream().map(ByteStrings::toText).toList();
+    private static List<String> decodeArgs(Line line) {
+        return line.words().stream().skip(1).map(ByteStrings::toText).toList();
     }
 
-    private static void read(SentinelLine line, Runnable parser) {
+    private static void read(Line line, Runnable parser) {
         try {
-            if (!line.args().stream().allMatch(ByteStrings::isUtf8))
+            if (!line.words().stream().allMatch(ByteStrings::isUtf8))
                 throw new InvalidDirectiveException(NOT_UTF_8_ERROR);
             parser.run();
         } catch (InvalidDirectiveException error) {
-            throw RedisConf.fatalError(
-                    line.lineNumber(), line.line(), error.reason(), line.location());
+            throw RedisConf.fatalError(line, error.reason());
         }
     }
 

@@ -5,9 +5,8 @@ import hearsay.simulations.console.InterruptHook;
 import hearsay.simulations.console.OutputPath;
 import hearsay.simulations.console.ProgramName;
 import hearsay.simulations.console.ShellQuoting;
-import hearsay.simulations.console.TerminalWriter;
 import hearsay.simulations.console.TimeOption;
-import hearsay.simulations.faults.text.Typography;
+import hearsay.simulations.faults.text.TextFileReader;
 import hearsay.simulations.launcher.command.ClusterAddressOptions;
 import hearsay.simulations.launcher.deployment.Inventory;
 import hearsay.simulations.launcher.deployment.Setting;
@@ -30,6 +29,7 @@ import hearsay.simulations.review.verdict.ReviewQuery;
 import hearsay.simulations.review.verdict.ReviewVerdict;
 import hearsay.simulations.review.verdict.Reviewer;
 import hearsay.simulations.simulator.command.sim.ServerOption;
+import hearsay.simulations.simulator.command.sim.TerminalProgress;
 import hearsay.simulations.simulator.output.page.ReportOption;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -81,6 +81,8 @@ import picocli.CommandLine.Spec;
 public final class ReviewCommand implements Callable<Integer> {
 
     private static final String PAGE_TITLE = "review";
+
+    private final TerminalProgress progress = TerminalProgress.line();
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -181,7 +183,7 @@ public final class ReviewCommand implements Callable<Integer> {
                         ? ReviewEffort.FULL
                         : ReviewEffort.RULES_ONLY;
         Review review = answer(query, effort.on(servers.programs()), savedReview);
-        showProgress("");
+        progress.close();
         printOnce(json ? ReviewJson.of(review) : ReviewText.of(review, isSurvey));
         PrintWriter messages = json ? spec.commandLine().getErr() : spec.commandLine().getOut();
         if (savedReview.isPresent())
@@ -207,10 +209,10 @@ public final class ReviewCommand implements Callable<Integer> {
         manifestOptions.files().forEach(manifestFiles::read);
         Optional<ServerOutput> text = readFiles(manifestFiles);
         Map<String, String> manifestTexts = manifestFiles.texts();
-        Consumer<String> progress = failure -> showProgress("Simulating: " + failure + " fails");
+        Consumer<String> onFailure = failure -> progress.show("Simulating: " + failure + " fails");
         if (manifestTexts.isEmpty()) {
             manifestOptions.requireUnused();
-            return Reviewer.review(loadInventory(text, savedReview), query, effort, progress);
+            return Reviewer.review(loadInventory(text, savedReview), query, effort, onFailure);
         }
         if (!(query instanceof ReviewQuery.SingleFailures))
             throw CommandFailedException.usage(
@@ -235,14 +237,14 @@ public final class ReviewCommand implements Callable<Integer> {
                                 .mapDeployments(
                                         deployment -> ManifestSettings.apply(deployment, manifests))
                         : new Inventory(List.of(), Set.of(), List.of(), List.of());
-        return Reviewer.review(inventory, query, effort, progress)
+        return Reviewer.review(inventory, query, effort, onFailure)
                 .with(KubernetesReviewer.review(manifests, inventory.deployments(), data));
     }
 
     private Manifests readManifests(Map<String, String> texts) {
         Manifests manifests = ManifestReader.read(texts, manifestOptions.assumptions());
         if (!manifestOptions.runsScripts()) return manifests;
-        showProgress("Running the scripts on a copy");
+        progress.show("Running the scripts on a copy");
         return ManifestReader.read(
                 texts,
                 manifestOptions.assumptions(),
@@ -266,7 +268,12 @@ public final class ReviewCommand implements Callable<Integer> {
                         "Neither %s nor %s is a manifest. Put the servers' output into one file, and name a places file with --places."
                                 .formatted(
                                         output.get().source(), InventoryReader.sourceName(file)));
-            else output = Optional.of(new ServerOutput(InventoryReader.sourceName(file), text));
+            else
+                output =
+                        Optional.of(
+                                new ServerOutput(
+                                        InventoryReader.sourceName(file),
+                                        InventoryReader.withIncludes(text, file, _ -> {})));
         }
         return output;
     }
@@ -300,7 +307,8 @@ public final class ReviewCommand implements Callable<Integer> {
 
     private ReviewQuery buildQuery() {
         if (stopTarget.isPresent())
-            return new ReviewQuery.OkToStop(Typography.toAscii(stopTarget.get()).strip());
+            return new ReviewQuery.OkToStop(
+                    TextFileReader.withPlainSpaces(stopTarget.get()).strip());
         return plan.isPresent() ? new ReviewQuery.Restart() : new ReviewQuery.SingleFailures();
     }
 
@@ -313,13 +321,13 @@ public final class ReviewCommand implements Callable<Integer> {
         if (text.isPresent()) {
             inventory = InventoryReader.read(text.get().text(), text.get().source(), placesFile);
         } else {
-            showProgress("Asking the servers");
+            progress.show("Asking the servers");
             try (var connector = addressOptions.clusterOrSentinelConnections()) {
                 String transcript = LiveQuery.transcript(connector);
                 if (savedReview.isPresent()) savedReview.get().writeReplies(transcript);
                 inventory = LiveQuery.read(transcript, placesFile);
             } finally {
-                showProgress("");
+                progress.close();
             }
         }
         if (nodeTimeout.isEmpty()) return inventory;
@@ -327,14 +335,6 @@ public final class ReviewCommand implements Callable<Integer> {
                 deployment.isCluster()
                         ? deployment.with(Setting.NODE_TIMEOUT, nodeTimeout.get().toString())
                         : deployment);
-    }
-
-    /// Progress is shown only on a terminal. In a file or a pipe it would be noise.
-    private void showProgress(String text) {
-        if (!Boolean.getBoolean("hearsay.terminal")) return;
-        TerminalWriter.clearLine(spec.commandLine().getErr());
-        spec.commandLine().getErr().print(text.replaceAll("\\p{Cc}", "?"));
-        spec.commandLine().getErr().flush();
     }
 
     /// Returns this command without its password, because the page may be shared.

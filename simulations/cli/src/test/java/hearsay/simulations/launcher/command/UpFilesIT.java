@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Launches the user's own redis.conf and sentinel.conf.
@@ -102,6 +103,32 @@ class UpFilesIT {
             assertThat(run("down", "--purge")).endsWith("exit 0");
         }
         assertThat(directory.resolve("launch")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', redirected to ?:", "localhost, exit 0"})
+    void a_launch_is_healthy_only_if_its_redirects_lead_to_nodes(String hostname, String expected) {
+        String server = ExternalTools.requireServer("redis-7.2").toString();
+        try {
+            assertThat(
+                            run(
+                                    "up",
+                                    "--on",
+                                    server,
+                                    "--masters",
+                                    "3",
+                                    "--replicas",
+                                    "0",
+                                    "--port",
+                                    "" + (FIRST_PORT + 24),
+                                    "--cluster-preferred-endpoint-type",
+                                    "hostname",
+                                    "--cluster-announce-hostname",
+                                    hostname))
+                    .contains(expected);
+        } finally {
+            run("down", "--purge");
+        }
     }
 
     @Test

@@ -61,7 +61,7 @@ public final class Manifests {
     /// Reads a user's manifest. The driver is named after the file, or after the directory of a
     /// `driver.conf`.
     public static Manifest ofFile(Path file) {
-        String text = TextFileReader.readHocon(file);
+        String text = TextFileReader.read(file);
         Path absolute = file.toAbsolutePath().normalize();
         Path named =
                 absolute.endsWith(FILE_NAME)

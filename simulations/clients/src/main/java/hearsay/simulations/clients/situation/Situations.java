@@ -46,7 +46,7 @@ public final class Situations {
     private static List<Situation> select(String argument) {
         if (argument.endsWith(EXTENSION)) {
             Path file = Path.of(argument);
-            String text = TextFileReader.readHocon(file);
+            String text = TextFileReader.read(file);
             String name = String.valueOf(file.getFileName());
             return List.of(
                     SituationReader.read(

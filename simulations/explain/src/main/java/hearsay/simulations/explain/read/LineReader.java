@@ -1,7 +1,6 @@
 package hearsay.simulations.explain.read;
 
 import hearsay.simulations.faults.text.TextFileReader;
-import hearsay.simulations.faults.text.Typography;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -18,7 +17,7 @@ import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the lines of a file of any size in constant memory. The file may be compressed with gzip,
-/// and have any Unicode encoding and any line ends. Colours and typographic characters are removed.
+/// and have any line ends. Colours, zeros and bytes that are not UTF-8 are removed.
 final class LineReader implements Closeable {
 
     /// The rest of a longer line is skipped. A server's own lines have at most 1,024 characters.
@@ -27,7 +26,7 @@ final class LineReader implements Closeable {
     private static final int BUFFER_SIZE = 64 * 1024;
     private static final char ESCAPE = 0x1b;
     private static final Pattern INVISIBLE =
-            Pattern.compile("\\e\\[[0-9;?]*[A-Za-z]|[\\x00\\uFEFF]");
+            Pattern.compile("\\e\\[[0-9;?]*[A-Za-z]|[\\x00\\uFFFD]");
 
     private static final Map<String, String> OTHER_COMPRESSION =
             Map.of(
@@ -59,13 +58,7 @@ final class LineReader implements Closeable {
                 throw new IOException(
                         "it is compressed with %s. Unpack it first; gzip and zip need not be."
                                 .formatted(format.getValue()));
-        // Rotation with `copytruncate` can leave a hole of zeros at the start.
-        boolean isHole = head.length == 4 && (head[0] | head[1] | head[2] | head[3]) == 0;
-        reader =
-                new PushbackReader(
-                        new InputStreamReader(
-                                in, TextFileReader.detectCharset(isHole ? new byte[0] : head)),
-                        BUFFER_SIZE);
+        reader = new PushbackReader(new InputStreamReader(in, StandardCharsets.UTF_8), BUFFER_SIZE);
     }
 
     /// Returns the start of the text, without consuming it. Call it before [#next].
@@ -95,7 +88,7 @@ final class LineReader implements Closeable {
     }
 
     static String clean(String line) {
-        return Typography.toAscii(INVISIBLE.matcher(line).replaceAll(""));
+        return TextFileReader.withPlainSpaces(INVISIBLE.matcher(line).replaceAll(""));
     }
 
     private static byte[] peek(InputStream in) throws IOException {
@@ -110,10 +103,15 @@ final class LineReader implements Closeable {
         String line = null;
         boolean isPlain = true;
         while (start < end || fill()) {
-            if (isAfterCarriageReturn && buffer[start] == '\n') start++;
-            isAfterCarriageReturn = false;
+            // Rotation with `copytruncate` can leave a hole of zeros.
             if (line == null) while (start < end && buffer[start] == 0) start++;
             if (start == end) continue;
+            boolean endsEarlierLine = isAfterCarriageReturn && buffer[start] == '\n';
+            isAfterCarriageReturn = false;
+            if (endsEarlierLine) {
+                start++;
+                continue;
+            }
             int stop = start;
             for (; stop < end; stop++) {
                 char c = buffer[stop];

@@ -1,7 +1,7 @@
 package hearsay.simulations.faults.fault;
 
 import hearsay.gossip.routing.HashSlot;
-import hearsay.simulations.faults.text.Typography;
+import hearsay.simulations.faults.text.TextFileReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -76,7 +76,8 @@ public final class TargetSelectorText {
     /// @throws IllegalArgumentException if the text is not a valid selector
     public static TargetSelector parse(String input) {
         var parser = new TargetSelectorText(SCENARIO_FORMS);
-        String[] sides = Typography.toAscii(input).strip().split("\\s+(?:to|from)\\s+", 2);
+        String[] sides =
+                TextFileReader.withPlainSpaces(input).strip().split("\\s+(?:to|from)\\s+", 2);
         return sides.length == 2
                 ? new TargetSelector.Link(parser.parseList(sides[0]), parser.parseList(sides[1]))
                 : parser.parseList(sides[0]);
@@ -108,7 +109,7 @@ public final class TargetSelectorText {
 
     /// Splits an argument into words and commas.
     private static Stream<String> tokenize(String arg) {
-        return Stream.of(Typography.toAscii(arg).replace(",", " , ").split("\\s+"))
+        return Stream.of(TextFileReader.withPlainSpaces(arg).replace(",", " , ").split("\\s+"))
                 .filter(word -> !word.isEmpty());
     }
 

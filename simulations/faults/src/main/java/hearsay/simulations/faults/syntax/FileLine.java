@@ -1,25 +1,15 @@
 package hearsay.simulations.faults.syntax;
 
-import hearsay.node.command.Commands;
 import hearsay.node.config.ByteStrings;
-import hearsay.node.config.CommandLine;
-import hearsay.node.config.ConfigException;
-import hearsay.node.config.ConfigFiles;
+import hearsay.node.config.ConfigLines;
 import hearsay.node.config.ConfigTokenizer;
-import hearsay.node.config.RedisConf;
 import hearsay.node.config.StockConfig;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.faults.text.InputException;
-import hearsay.simulations.faults.text.TextFileReader;
-import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,9 +30,6 @@ public record FileLine(List<String> words, String file, int number) {
                             + "|hearsay-(seed-nodes|authority|cut-off)"
                             + "|sentinel (myid|known-.*|.*-epoch|announce-.*|resolve-hostnames|.*-script)");
 
-    private static final int MAX_INCLUDE_DEPTH = 16;
-    private static final int MAX_LINES = 10_000;
-
     public FileLine {
         words = List.copyOf(words);
     }
@@ -58,9 +45,17 @@ public record FileLine(List<String> words, String file, int number) {
         List<String> bytes = ConfigTokenizer.split(ByteStrings.of(text.strip()));
         if (bytes == null || bytes.isEmpty())
             throw new InputException(file, number, "expected a directive with balanced quotes");
+        return of(bytes, file, number);
+    }
+
+    static FileLine of(ConfigLines.Line line) {
+        return of(line.words(), ByteStrings.toText(line.file()), line.numberInFile());
+    }
+
+    private static FileLine of(List<String> bytes, String file, int number) {
         var words = new ArrayList<>(bytes.stream().map(ByteStrings::toText).toList());
-        words.set(0, words.getFirst().toLowerCase(Locale.ROOT));
-        if (words.getFirst().equals("sentinel") && words.size() > 1)
+        if (!words.isEmpty()) words.set(0, words.getFirst().toLowerCase(Locale.ROOT));
+        if (words.size() > 1 && words.getFirst().equals("sentinel"))
             words.set(1, words.get(1).toLowerCase(Locale.ROOT));
         return new FileLine(words, file, number);
     }
@@ -98,59 +93,6 @@ public record FileLine(List<String> words, String file, int number) {
         return OF_MACHINE.matcher(name()).matches();
     }
 
-    /// Reads the directives of a file, with those of its includes in their place.
-    static List<FileLine> readAll(Path file, Consumer<Path> fileCheck) {
-        List<FileLine> lines = new ArrayList<>();
-        read(file, 0, lines, fileCheck);
-        return lines;
-    }
-
-    private static void read(Path file, int depth, List<FileLine> lines, Consumer<Path> fileCheck) {
-        fileCheck.accept(file);
-        int number = 0;
-        for (String text : TextFileReader.readPasted(file).lines().toList()) {
-            number++;
-            if (text.isBlank() || text.strip().startsWith("#")) continue;
-            FileLine line = parse(text, file.toString(), number);
-            if (depth > MAX_INCLUDE_DEPTH || lines.size() > MAX_LINES)
-                throw line.error(
-                        "there are more than %s nested includes or %s directives; check for a file that includes itself"
-                                .formatted(MAX_INCLUDE_DEPTH, MAX_LINES));
-            if (!line.name().equals("include") || line.words.size() != 2) lines.add(line);
-            else
-                for (Path included : line.includedFiles(file))
-                    read(included, depth + 1, lines, fileCheck);
-        }
-    }
-
-    private List<Path> includedFiles(Path including) {
-        Path pattern = including.resolveSibling(value());
-        String name = String.valueOf(pattern.getFileName());
-        if (!name.matches(".*[*?\\[].*"))
-            return List.of(
-                    findFile()
-                            .orElseThrow(() ->
-                                    error(
-                                            "the included file %s does not exist; put it beside this file, or remove the line"
-                                                    .formatted(value()))));
-        List<Path> files = new ArrayList<>();
-        try (DirectoryStream<Path> matches =
-                Files.newDirectoryStream(pattern.toAbsolutePath().resolveSibling(""), name)) {
-            matches.forEach(files::add);
-        } catch (IOException | IllegalArgumentException _) {
-            // A server also accepts a pattern that matches nothing.
-        }
-        return files.stream().filter(Files::isRegularFile).sorted().toList();
-    }
-
-    /// Finds the file that this line names. Its path may be that of another machine, so a file of
-    /// that name beside this one counts too.
-    Optional<Path> findFile() {
-        Path named = Path.of(file).resolveSibling(value());
-        Path beside = Path.of(file).resolveSibling(String.valueOf(named.getFileName()));
-        return Stream.of(named, Path.of(value()), beside).filter(Files::isRegularFile).findFirst();
-    }
-
     /// Returns the current name of the directive. That of a Sentinel's has two words.
     public String name() {
         return words.getFirst().equals("sentinel") && words.size() > 1
@@ -163,6 +105,11 @@ public record FileLine(List<String> words, String file, int number) {
     }
 
     public String text() {
+        return format(words);
+    }
+
+    /// Returns a line in ASCII, from which a server reads the bytes of these words.
+    public static String format(List<String> words) {
         return words.stream()
                 .map(word ->
                         word.matches("[!$-&(-~]+")
@@ -180,23 +127,7 @@ public record FileLine(List<String> words, String file, int number) {
 
     /// Returns why a server of some version refuses this line.
     public Optional<String> findRefusal(ServerVersion version) {
-        try {
-            var _ =
-                    RedisConf.read(
-                            new CommandLine(
-                                    Optional.empty(),
-                                    false,
-                                    "hearsay-version %s\n%s\n".formatted(version.id(), text())),
-                            ConfigFiles.NONE,
-                            Commands::isKnown);
-            return Optional.empty();
-        } catch (ConfigException e) {
-            return e.text()
-                    .strip()
-                    .lines()
-                    .filter(line -> !line.startsWith("("))
-                    .reduce((_, later) -> later);
-        }
+        return Refusal.ofServer(List.of(this), version).map(Refusal::reason);
     }
 
     InputException error(String reason) {

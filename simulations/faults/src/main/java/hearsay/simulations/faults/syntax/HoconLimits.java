@@ -7,7 +7,6 @@ import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import hearsay.simulations.faults.text.TextFileReader;
-import hearsay.simulations.faults.text.Typography;
 import hearsay.simulations.syntax.InvalidScenarioException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -48,7 +47,7 @@ public final class HoconLimits {
         int dotCount = 0;
         int unquotedLength = 0;
         boolean isInSubstitution = false;
-        for (int i = 0; i < text.length(); i = Math.max(i + 1, Typography.endOfLiteral(text, i))) {
+        for (int i = 0; i < text.length(); i = Math.max(i + 1, endOfLiteral(text, i))) {
             char c = text.charAt(i);
             if (c == '.') dotCount++;
             int depth = openDepths.element() + dotCount + 1;
@@ -140,5 +139,25 @@ public final class HoconLimits {
     private static InvalidScenarioException error(String file, int line, String text) {
         return new InvalidScenarioException(
                 List.of(new InvalidScenarioException.Problem(file, line, text)));
+    }
+
+    /// Returns the index after the comment or quoted string that starts at `start`, or `start` if
+    /// none starts there.
+    private static int endOfLiteral(String text, int start) {
+        if (text.startsWith("\"\"\"", start)) return indexAfter(text, "\"\"\"", start + 3);
+        if (text.startsWith("#", start) || text.startsWith("//", start))
+            return indexAfter(text, "\n", start);
+        if (text.charAt(start) != '"') return start;
+        for (int i = start + 1; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c == '"' || c == '\n') return i + 1;
+            if (c == '\\') i++;
+        }
+        return text.length();
+    }
+
+    private static int indexAfter(String text, String end, int from) {
+        int index = text.indexOf(end, from);
+        return index < 0 ? text.length() : index + end.length();
     }
 }

@@ -223,7 +223,7 @@ public final class HoconReader {
                 return ConfigFactory.parseFile(
                                 file.toFile(), ConfigParseOptions.defaults().setAllowMissing(false))
                         .root();
-            String content = TextFileReader.readHocon(file);
+            String content = TextFileReader.read(file);
             if (fileKind == Kind.FILE) lint.accept(content, name);
             var options = new Includer(fileKind, name, content, depth + 1).options();
             return ConfigFactory.parseString(content, options).root();

@@ -1,7 +1,13 @@
 package hearsay.simulations.faults.syntax;
 
+import hearsay.node.config.ConfigException;
+import hearsay.node.config.ConfigFiles;
+import hearsay.node.config.RedisConf;
 import hearsay.node.config.StockConfig;
 import hearsay.node.version.ServerVersion;
+import hearsay.sentinel.config.SentinelConf;
+import hearsay.sentinel.member.MonitoredMasterSettings;
+import hearsay.sentinel.member.SentinelMachine;
 import hearsay.simulations.faults.fault.Topology;
 import hearsay.simulations.faults.text.InputException;
 import java.nio.file.Path;
@@ -13,7 +19,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /// The user's redis.conf and sentinel.conf, without what belongs to the user's machine. A launch, a
 /// scenario and a test all get their settings from here.
@@ -36,8 +41,9 @@ public final class ServerFiles {
     private static final String OF_MASTER =
             "sentinel (monitor|down-after-milliseconds|failover-timeout|parallel-syncs|auth-(user|pass)|rename-command|.*-reboot-down-after-period)";
 
-    private static final String OF_SENTINEL =
-            "sentinel (sentinel-(user|pass)|deny-scripts-reconfig)";
+    private static final String OF_MODULE =
+            "loadmodule|rdma-.*|(search|bf|cf|ts|json)-.+|\\S+\\.\\S+";
+    private static final String PREFERRED_ENDPOINT = "cluster-preferred-endpoint-type";
 
     /// The directives for which some runtime has a default of its own.
     private static final List<String> OFTEN_REPLACED =
@@ -50,15 +56,17 @@ public final class ServerFiles {
                     "cluster-node-timeout",
                     "cluster-replica-validity-factor");
 
-    private static final int STOCK_DOWN_AFTER_MILLIS = 30_000;
-    private static final int STOCK_FAILOVER_TIMEOUT_MILLIS = 180_000;
-
     private final List<FileLine> ofServers = new ArrayList<>();
     private final List<FileLine> ofSentinels = new ArrayList<>();
+
+    /// The lines that were left out, and that Redis 7.2 does not know.
+    private final List<FileLine> unchecked = new ArrayList<>();
+
     private final SortedSet<String> leftOut = new TreeSet<>();
     private final SortedSet<String> added = new TreeSet<>();
     private final Optional<Monitor> monitor;
     private final boolean isCluster;
+    private final StockConfig stock = new StockConfig(ServerVersion.DEFAULT);
 
     public ServerFiles(List<Path> files) {
         this(files, _ -> {});
@@ -70,19 +78,9 @@ public final class ServerFiles {
     /// @throws InputException if a file is unreadable or invalid, or the files contradict each
     ///   other
     public ServerFiles(List<Path> files, Consumer<Path> fileCheck) {
-        for (Path file : files) {
-            List<FileLine> lines = FileLine.readAll(file, fileCheck);
-            if (lines.isEmpty())
-                throw new InputException(
-                        file.toString(),
-                        "has no directive; expected a redis.conf or sentinel.conf");
-            boolean isForSentinels =
-                    lines.stream().anyMatch(line -> line.name().startsWith("sentinel "));
-            (isForSentinels ? ofSentinels : ofServers).addAll(lines);
-        }
+        files.forEach(file -> read(file, fileCheck));
         // An excerpt, which would hardly have a port or a directory, keeps the runtime's defaults.
         boolean isWhole = last(ofServers, "port|dir").isPresent();
-        readAclFile(fileCheck);
         Optional<FileLine> clusterMode =
                 last(ofServers, "cluster-enabled")
                         .filter(line -> line.value().equalsIgnoreCase("yes"));
@@ -93,70 +91,115 @@ public final class ServerFiles {
                     .get()
                     .error(
                             "Sentinels cannot monitor a cluster; remove cluster-enabled, or the sentinel.conf");
+        List.of(ofServers, ofSentinels).forEach(this::leaveOutMachine);
         ofServers.removeIf(line -> line.name().equals("cluster-enabled"));
-        Stream.of(ofServers, ofSentinels).forEach(lines -> leaveOut(lines, FileLine::isOfMachine));
-        for (FileLine line : ofSentinels)
-            if (line.name().startsWith("sentinel ") && !line.name().matches(OF_SENTINEL))
-                throw line.error("%s is not a directive of a Sentinel".formatted(line.name()));
         addLogin();
         if (isWhole) addStockValues();
     }
 
-    private void readAclFile(Consumer<Path> fileCheck) {
-        last(ofServers, "aclfile")
-                .flatMap(FileLine::findFile)
-                .ifPresent(file ->
-                        FileLine.readAll(file, fileCheck).stream()
-                                .filter(line -> line.name().equals("user"))
-                                .forEach(ofServers::add));
+    private void read(Path file, Consumer<Path> fileCheck) {
+        var config = new CopiedConfig(file, fileCheck);
+        List<FileLine> lines = config.readAll();
+        if (lines.isEmpty())
+            throw new InputException(
+                    file.toString(), "has no directive; expected a redis.conf or sentinel.conf");
+        for (String pattern : config.unmatchedPatterns())
+            leftOut.add("include %s (it matches no file)".formatted(pattern));
+        if (lines.stream().anyMatch(ServerFiles::isOfSentinel)) {
+            ofSentinels.addAll(lines);
+            return;
+        }
+        Optional<FileLine> aclFile =
+                last(lines, "aclfile")
+                        .filter(line -> line.words().size() == 2 && !line.value().isEmpty());
+        if (aclFile.isPresent()) {
+            Optional<FileLine> user = last(lines, "user");
+            if (user.isPresent())
+                throw user.get()
+                        .error("a server refuses a user line beside aclfile; move it to that file");
+            // The ACL file replaces the default user, and with it this password.
+            leaveOut(lines, line -> line.name().equals("requirepass") && line.words().size() == 2);
+            lines.addAll(config.readUsers(aclFile.get()));
+        }
+        ofServers.addAll(lines);
+    }
+
+    private static boolean isOfSentinel(FileLine line) {
+        return line.name().startsWith("sentinel ");
     }
 
     private Optional<Monitor> readMonitor() {
         if (ofSentinels.isEmpty()) return Optional.empty();
-        FileLine first =
-                ofSentinels.stream()
-                        .filter(line -> line.name().equals("sentinel monitor"))
-                        .findFirst()
-                        .orElseThrow(() ->
-                                new InputException(
-                                        ofSentinels.getFirst().file(),
-                                        "names no master; expected a line such as: sentinel monitor mymaster 127.0.0.1 6379 2"));
-        if (first.words().size() != 6)
-            throw first.error("expected: sentinel monitor NAME HOST PORT QUORUM");
-        String name = first.words().get(2);
-        List<FileLine> own = new ArrayList<>();
+        if (last(ofSentinels, "sentinel monitor").isEmpty())
+            throw new InputException(
+                    ofSentinels.getFirst().file(),
+                    "names no master; expected a line such as: sentinel monitor mymaster 127.0.0.1 6379 2");
+        MonitoredMasterSettings master = readMasters().getFirst();
+        List<FileLine> options = new ArrayList<>();
         for (FileLine line : ofSentinels) {
             if (!line.name().matches(OF_MASTER)) continue;
-            if (line.words().size() < 4)
-                throw line.error("expected a master's name and a value after " + line.name());
-            if (line.words().get(2).equals(name)) own.add(line);
-            else leftOut.add("the master " + line.words().get(2));
+            String name = line.words().get(2);
+            if (!name.equals(master.name())) leftOut.add("the master " + name);
+            else if (line.name().matches("sentinel (auth|rename|.*-reboot)-.*")) options.add(line);
         }
         ofSentinels.removeIf(line -> line.name().matches(OF_MASTER));
         return Optional.of(
                 new Monitor(
-                        name,
-                        numberIn(first),
-                        Duration.ofMillis(
-                                number(own, "down-after-milliseconds", STOCK_DOWN_AFTER_MILLIS)),
-                        Duration.ofMillis(
-                                number(own, "failover-timeout", STOCK_FAILOVER_TIMEOUT_MILLIS)),
-                        number(own, "parallel-syncs", 1),
-                        own.stream()
-                                .filter(line ->
-                                        line.name().matches("sentinel (auth|rename|.*-reboot)-.*"))
-                                .toList()));
+                        master.name(),
+                        master.quorum(),
+                        Duration.ofMillis(master.downAfterMillis()),
+                        Duration.ofMillis(master.failoverTimeoutMillis()),
+                        master.parallelSyncs(),
+                        options));
     }
 
-    private static int number(List<FileLine> lines, String option, int stockValue) {
-        return last(lines, "sentinel " + option).map(ServerFiles::numberIn).orElse(stockValue);
+    private List<MonitoredMasterSettings> readMasters() {
+        var lines =
+                new ArrayList<>(ofSentinels.stream().filter(ServerFiles::isOfSentinel).toList());
+        // The master's address is left out, so it may be any name.
+        lines.add(FileLine.implied("sentinel", "resolve-hostnames", "yes"));
+        List<MonitoredMasterSettings> masters = new ArrayList<>();
+        var _ =
+                Refusal.requireAccepted(
+                        ServerVersion.lines(),
+                        version -> {
+                            try {
+                                var config =
+                                        RedisConf.readSentinel(
+                                                Refusal.commandLine(lines, version),
+                                                ConfigFiles.NONE,
+                                                _ -> true);
+                                masters.addAll(
+                                        SentinelConf.read(config, SentinelMachine.ANY).monitored());
+                                return Optional.empty();
+                            } catch (ConfigException e) {
+                                return Optional.of(Refusal.of(e, lines, version));
+                            }
+                        });
+        return masters;
     }
 
-    private static int numberIn(FileLine line) {
-        if (line.value().matches("[1-9][0-9]{0,8}")) return Integer.parseInt(line.value());
-        throw line.error(
-                "%s must end with a positive number, but has '%s'"
-                        .formatted(line.name(), line.value()));
+    /// No server gets these lines, so they are checked here. A real server may know more directives
+    /// than the node's reader, which therefore checks the others only for Hearsay's own nodes.
+    private void leaveOutMachine(List<FileLine> lines) {
+        List<FileLine> checked = new ArrayList<>();
+        for (FileLine line : lines) {
+            if (!line.isOfMachine() && !line.name().equals("cluster-enabled")) continue;
+            if (stock.get(line.name()).isPresent()) checked.add(line);
+            else if (!line.name().matches(OF_MODULE) && !isOfSentinel(line)) unchecked.add(line);
+        }
+        var _ = requireAccepted(checked, ServerVersion.lines());
+        leaveOut(lines, FileLine::isOfMachine);
+        // Without the hostname, which is left out, every redirect would lead to "?".
+        if (last(lines, PREFERRED_ENDPOINT)
+                .filter(line ->
+                        line.words().size() == 2 && line.value().equalsIgnoreCase("hostname"))
+                .isPresent()) leaveOut(lines, line -> line.name().equals(PREFERRED_ENDPOINT));
+    }
+
+    private static ServerVersion requireAccepted(
+            List<FileLine> lines, List<ServerVersion> versions) {
+        return Refusal.requireAccepted(versions, version -> Refusal.ofServer(lines, version));
     }
 
     private void leaveOut(List<FileLine> lines, Predicate<FileLine> condition) {
@@ -200,7 +243,6 @@ public final class ServerFiles {
     }
 
     private void addStockValues() {
-        var stock = new StockConfig(ServerVersion.DEFAULT);
         for (String name : OFTEN_REPLACED)
             if (last(ofServers, name).isEmpty())
                 ofServers.add(FileLine.parse(name + " " + stock.get(name).orElseThrow(), "", 0));
@@ -243,24 +285,16 @@ public final class ServerFiles {
     public ServerVersion requireVersion(Optional<ServerVersion> chosen) {
         List<ServerVersion> candidates =
                 chosen.or(this::statedVersion).map(List::of).orElse(ServerVersion.lines());
-        for (FileLine line : Stream.concat(ofServers.stream(), ofSentinels.stream()).toList()) {
-            if (line.name().startsWith("sentinel ")) continue;
-            ServerVersion first = candidates.getFirst();
-            candidates =
-                    candidates.stream()
-                            .filter(version -> line.findRefusal(version).isEmpty())
-                            .toList();
-            if (candidates.isEmpty())
-                throw line.error(
-                        "%s refuses %s: %s. Correct or remove the line, or use a real server that knows it"
-                                .formatted(
-                                        first.id(),
-                                        line.name(),
-                                        line.findRefusal(first)
-                                                .orElseThrow()
-                                                .replaceFirst("\\.$", "")));
+        for (FileLine line : unchecked) {
+            var _ = requireAccepted(List.of(line), ServerVersion.lines());
         }
-        return candidates.getFirst();
+        List<FileLine> sentinelLines =
+                ofSentinels.stream().filter(line -> !isOfSentinel(line)).toList();
+        return Refusal.requireAccepted(
+                candidates,
+                version ->
+                        Refusal.ofServer(ofServers, version)
+                                .or(() -> Refusal.ofServer(sentinelLines, version)));
     }
 
     private Optional<ServerVersion> statedVersion() {

@@ -1,64 +1,76 @@
 package hearsay.simulations.faults.text;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Locale;
+import java.util.regex.Pattern;
 
-/// Reads a text file as editors and shells save it: UTF-8, UTF-16 or UTF-32, with or without a
-/// byte-order mark, with any line endings. The methods throw [InputException] if the input cannot
-/// be read.
+/// Reads a text file in UTF-8, with or without a byte-order mark, and with any line ends. The
+/// methods throw [InputException] if the input cannot be read.
 public final class TextFileReader {
 
     public static final int MAX_MEGABYTES = 16;
 
     private static final int MAX_BYTES = MAX_MEGABYTES << 20;
-    private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
+    private static final Pattern WIDE_SPACE = Pattern.compile("[\\p{Zs}&&[^ ]]");
+    private static final Pattern INVISIBLE = Pattern.compile("\\p{Cf}");
 
     private TextFileReader() {}
 
-    /// Reads a scenario or claim file. Quoted strings are kept as they are. A legacy code page is
-    /// rejected, because guessing it wrongly would change keys and values.
-    public static String readHocon(Path file) {
-        return decodeHocon(readBytes(file), file.toString());
+    /// Reads a file in which every character matters, such as a scenario.
+    public static String read(Path file) {
+        return decode(readBytes(file), file.toString());
     }
 
-    public static String decodeHocon(byte[] bytes, String source) {
-        var decoded = DecodeResult.of(bytes);
-        if (!decoded.isComplete()) throw decoded.toException(bytes, source);
-        return Typography.toAsciiOutsideQuotes(normalizeLineEndings(decoded.text()));
+    public static String decode(byte[] bytes, String source) {
+        requireNoZeros(bytes, source);
+        var input = ByteBuffer.wrap(bytes);
+        try {
+            return normalizeLineEndings(UTF_8.newDecoder().decode(input).toString());
+        } catch (CharacterCodingException _) {
+            String before = new String(bytes, 0, input.position(), UTF_8) + ".";
+            throw new InputException(
+                    source,
+                    (int) before.lines().count(),
+                    "the byte 0x%02X is not valid UTF-8; save the file as UTF-8"
+                            .formatted(bytes[input.position()]));
+        }
     }
 
-    /// Reads pasted command output or a table. Only the ASCII characters in such text matter, so
-    /// input that is not valid Unicode is decoded as Windows-1252.
+    /// Reads pasted command output, in which only the ASCII characters matter.
     public static String readPasted(Path file) {
-        return decodePasted(readBytes(file));
+        return decodePasted(readBytes(file), file.toString());
     }
 
     public static String readPasted(InputStream in, String source) {
-        return decodePasted(readBytes(in, source));
+        return decodePasted(readBytes(in, source), source);
     }
 
-    public static String decodePasted(byte[] bytes) {
-        var decoded = DecodeResult.of(bytes);
-        String text = decoded.isComplete() ? decoded.text() : new String(bytes, WINDOWS_1252);
-        // NULs remain where UTF-16 was appended to a file in another encoding.
-        return Typography.toAscii(normalizeLineEndings(text.replace("\0", "")));
+    public static String decodePasted(byte[] bytes, String source) {
+        requireNoZeros(bytes, source);
+        return withPlainSpaces(normalizeLineEndings(new String(bytes, UTF_8)));
     }
 
-    /// Returns the encoding of a text that starts with these bytes, of which four suffice.
-    public static Charset detectCharset(byte[] start) {
-        return DecodeResult.detectCharset(start);
+    /// Replaces the non-breaking spaces, and drops the invisible ones, that a copy from a page has.
+    public static String withPlainSpaces(String text) {
+        return INVISIBLE.matcher(WIDE_SPACE.matcher(text).replaceAll(" ")).replaceAll("");
     }
 
-    private static byte[] readBytes(Path file) {
+    private static void requireNoZeros(byte[] bytes, String source) {
+        for (byte each : bytes)
+            if (each == 0)
+                throw new InputException(
+                        source, "has zero bytes, as UTF-16 does; save the file as UTF-8");
+    }
+
+    public static byte[] readBytes(Path file) {
         try (InputStream in = open(file)) {
             return readBytes(in, file.toString());
         } catch (IOException e) {
@@ -97,50 +109,5 @@ public final class TextFileReader {
     private static String normalizeLineEndings(String text) {
         String withoutBom = text.startsWith("\uFEFF") ? text.substring(1) : text;
         return withoutBom.replace("\r\n", "\n").replace('\r', '\n');
-    }
-
-    /// @param text the characters before the first malformed byte
-    /// @param position the index of that byte
-    private record DecodeResult(Charset charset, String text, int position, boolean isComplete) {
-
-        static DecodeResult of(byte[] bytes) {
-            Charset charset = detectCharset(bytes);
-            var in = ByteBuffer.wrap(bytes);
-            var out = CharBuffer.allocate(bytes.length + 1);
-            boolean isError = charset.newDecoder().decode(in, out, true).isError();
-            return new DecodeResult(charset, out.flip().toString(), in.position(), !isError);
-        }
-
-        /// Text contains no NUL characters, so zero bytes among the first four reveal the code unit
-        /// width and the byte order.
-        private static Charset detectCharset(byte[] bytes) {
-            int firstPair = byteAt(bytes, 0) << 8 | byteAt(bytes, 1);
-            int secondPair = byteAt(bytes, 2) << 8 | byteAt(bytes, 3);
-            if (bytes.length >= 4 && firstPair == 0) return Charset.forName("UTF-32BE");
-            if (bytes.length >= 4 && secondPair == 0) return Charset.forName("UTF-32LE");
-            if (bytes.length < 2) return StandardCharsets.UTF_8;
-            if (firstPair == 0xFEFF || byteAt(bytes, 0) == 0) return StandardCharsets.UTF_16BE;
-            if (firstPair == 0xFFFE || byteAt(bytes, 1) == 0) return StandardCharsets.UTF_16LE;
-            return StandardCharsets.UTF_8;
-        }
-
-        private static int byteAt(byte[] bytes, int index) {
-            return index < bytes.length ? bytes[index] & 0xFF : 1;
-        }
-
-        InputException toException(byte[] bytes, String source) {
-            String before = normalizeLineEndings(text);
-            int line = 1 + (int) before.chars().filter(c -> c == '\n').count();
-            return new InputException(
-                    source,
-                    line,
-                    String.format(
-                            Locale.ROOT,
-                            "the byte 0x%02X after '%s' is not valid %s; save the file as UTF-8 (iconv -f"
-                                    + " WINDOWS-1252 -t UTF-8 converts a Western one)",
-                            bytes[position],
-                            before.substring(before.lastIndexOf('\n') + 1).strip(),
-                            charset.name()));
-        }
     }
 }

@@ -130,6 +130,7 @@ final class ClusterLaunch {
                         });
                 nodesConf.ifPresent(formation::adoptNodeIds);
                 formCluster(formation, nodesConf.isPresent(), progress);
+                formation.awaitRedirects();
                 if (assignment.overAkka() && sentinels.ports().isEmpty())
                     awaitAkkaCluster(assignment.jvmCount(), progress);
                 if (!withLaunchTimeout(extraDirectives).equals(extraDirectives)) {

@@ -1,7 +1,8 @@
 package hearsay.simulations.launcher.process;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import hearsay.node.config.ByteStrings;
 import hearsay.node.disk.SecretFile;
 import hearsay.simulations.console.CommandFailedException;
 import hearsay.simulations.launcher.program.NodeAccess;
@@ -25,7 +26,8 @@ public final class AccessFile {
     static Optional<NodeAccess> read(Path clusterDirectory) {
         Path file = clusterDirectory.resolve(FILE_NAME);
         try {
-            List<String> lines = Files.readAllLines(file);
+            List<String> lines =
+                    Files.readAllLines(file, ISO_8859_1).stream().map(ByteStrings::toText).toList();
             if (lines.size() != 2) throw new IOException("not two lines");
             return Optional.of(new NodeAccess(lines.getFirst(), lines.getLast(), Optional.empty()));
         } catch (NoSuchFileException _) {
@@ -39,7 +41,7 @@ public final class AccessFile {
     public static void write(Path clusterDirectory, NodeAccess access) {
         String text = format(access);
         try {
-            SecretFile.write(clusterDirectory.resolve(FILE_NAME), text.getBytes(UTF_8));
+            SecretFile.write(clusterDirectory.resolve(FILE_NAME), ByteStrings.encode(text));
         } catch (IOException e) {
             throw CommandFailedException.cannotWrite(clusterDirectory.resolve(FILE_NAME), e);
         }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import hearsay.gossip.member.NodesConf;
+import hearsay.node.config.ByteStrings;
 import hearsay.node.config.ConfigTokenizer;
 import hearsay.node.disk.SecretFile;
 import hearsay.node.host.ClientFaultSupport;
@@ -17,7 +18,6 @@ import hearsay.simulations.launcher.program.TlsFiles;
 import hearsay.simulations.launcher.reshard.ClusterNodesLine;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -94,12 +94,12 @@ public record ProcessDirectory(Path path) {
         Files.createDirectories(path);
         List<String> lines = new ArrayList<>();
         lines.add(
-                "%2$s %1$s up. To change it: edit, then %1$s restart "
-                                .formatted(ProgramName.NAME, HEADER_START)
-                        + path.getFileName());
-        for (List<String> directive : directives)
-            lines.add(String.join(" ", directive.stream().map(ProcessDirectory::quote).toList()));
-        SecretFile.write(file, toBytes(lines, UTF_8));
+                ByteStrings.of(
+                        "%2$s %1$s up. To change it: edit, then %1$s restart "
+                                        .formatted(ProgramName.NAME, HEADER_START)
+                                + path.getFileName()));
+        for (List<String> directive : directives) lines.add(FileLine.format(directive));
+        replace(file, lines);
     }
 
     /// Creates this directory with a copy of the template's redis.conf, adjusting the node-specific
@@ -107,19 +107,22 @@ public record ProcessDirectory(Path path) {
     public void createFromTemplate(ProcessDirectory template, int port) throws IOException {
         Files.createDirectories(path);
         List<String> lines = new ArrayList<>();
-        for (String line : Files.readAllLines(template.configFile())) {
+        for (String line : Files.readAllLines(template.configFile(), ISO_8859_1)) {
             String name = line.split(" ", 2)[0];
             switch (name) {
                 case "port" -> lines.add(line.equals("port 0") ? line : "port " + port);
                 case "tls-port" -> lines.add("tls-port " + port);
                 case "bind" -> lines.add(bindDirective(line, port));
-                case "dir" -> lines.add("dir " + quote(path.toString()));
-                case "pidfile" -> lines.add("pidfile " + quote(path.resolve("pid").toString()));
+                case "dir" -> lines.add(FileLine.format(List.of("dir", path.toString())));
+                case "pidfile" ->
+                        lines.add(
+                                FileLine.format(
+                                        List.of("pidfile", path.resolve("pid").toString())));
                 case "logfile", "cluster-port", "hearsay-cut-off" -> {}
                 default -> lines.add(line);
             }
         }
-        SecretFile.write(configFile(), toBytes(lines, UTF_8));
+        replace(configFile(), lines);
     }
 
     /// In a private network, each node has a different address.
@@ -167,7 +170,7 @@ public record ProcessDirectory(Path path) {
         List<String> args = readDirective(kind, name);
         return args.isEmpty() || args.getFirst().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new String(args.getFirst().getBytes(ISO_8859_1), UTF_8));
+                : Optional.of(ByteStrings.toText(args.getFirst()));
     }
 
     /// Returns the arguments of a directive in the configuration file for that kind of process;
@@ -218,11 +221,7 @@ public record ProcessDirectory(Path path) {
     }
 
     private static void replace(Path file, List<String> lines) throws IOException {
-        SecretFile.write(file, toBytes(lines, ISO_8859_1));
-    }
-
-    private static byte[] toBytes(List<String> lines, Charset charset) {
-        return (String.join("\n", lines) + "\n").getBytes(charset);
+        SecretFile.write(file, ByteStrings.toBytes(String.join("\n", lines) + "\n"));
     }
 
     /// Returns the cluster view that the node last saved in nodes.conf.
@@ -315,15 +314,6 @@ public record ProcessDirectory(Path path) {
             LocalSystem.findOnPath("setsid")
                     .map(setsid -> List.of(setsid.toString()))
                     .orElse(List.of("/bin/sh", "-c", "trap '' HUP INT QUIT; exec \"$@\"", "node"));
-
-    private static String quote(String value) {
-        if (!value.isEmpty() && value.chars().allMatch(ProcessDirectory::isPlain)) return value;
-        return '"' + value.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
-    }
-
-    private static boolean isPlain(int c) {
-        return c > ' ' && c < 127 && c != '"' && c != '\'' && c != '\\' && c != '#';
-    }
 
     /// Deletes the node's data and cluster state, and keeps its configuration and its log.
     public void deleteData() {

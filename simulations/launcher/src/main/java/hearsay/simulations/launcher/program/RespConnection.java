@@ -3,6 +3,7 @@ package hearsay.simulations.launcher.program;
 import hearsay.client.connection.MalformedReply;
 import hearsay.client.connection.Reply;
 import hearsay.client.connection.ReplyParser;
+import hearsay.node.config.ByteStrings;
 import hearsay.node.fault.InternalLinks;
 import io.netty.handler.ssl.JdkSslContext;
 import java.io.BufferedInputStream;
@@ -114,7 +115,7 @@ public final class RespConnection implements AutoCloseable {
     /// must be [skipped][#skip].
     public void write(String... args) throws IOException {
         writeHeader('*', args.length);
-        for (String arg : args) writeBulk(arg.getBytes(StandardCharsets.UTF_8));
+        for (String arg : args) writeBulk(ByteStrings.encode(arg));
     }
 
     private void writeBulk(byte[] bytes) throws IOException {

@@ -79,7 +79,7 @@ class RecordedDeploymentsIT {
             assertThat(
                             verdict(
                                     TextFileReader.decodePasted(
-                                            windowsText.getBytes(StandardCharsets.UTF_16))))
+                                            windowsText.getBytes(StandardCharsets.UTF_8), "input")))
                     .as(output.getKey())
                     .isEqualTo(verdict);
             String renamed =

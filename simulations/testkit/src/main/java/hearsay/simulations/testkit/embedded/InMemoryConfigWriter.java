@@ -32,7 +32,7 @@ final class InMemoryConfigWriter {
     private static Behavior<ConfigWriter.Command> handleSave(
             AtomicFile file, ConfigWriter.Save save) {
         try {
-            file.replace(save.text().getBytes(UTF_8));
+            file.replace(save.bytes());
             save.replyTo().tell(new ConfigWriter.Saved());
         } catch (IOException e) {
             save.replyTo().tell(new ConfigWriter.SaveFailed(String.valueOf(e.getMessage())));

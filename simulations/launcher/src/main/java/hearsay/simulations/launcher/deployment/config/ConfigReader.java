@@ -274,9 +274,7 @@ public final class ConfigReader {
                             .filter(any -> !any.equals(defaultValue))
                             .map(ByteStrings::toText));
         } catch (ConfigException e) {
-            List<String> lines =
-                    e.text().strip().lines().filter(line -> !line.startsWith("(")).toList();
-            return new Parsed(Optional.of(lines.getLast()), Optional.empty());
+            return new Parsed(Optional.of(e.reason()), Optional.empty());
         }
     }
 
@@ -297,7 +295,7 @@ public final class ConfigReader {
                         commandLine(context + line.text() + "\n", version),
                         ConfigFiles.NONE,
                         _ -> true),
-                ANY_MACHINE);
+                SentinelMachine.ANY);
     }
 
     private static CommandLine commandLine(String text, ServerVersion version) {
@@ -311,18 +309,4 @@ public final class ConfigReader {
         String line = text.replace(ConfigLine.HIDDEN, "?").replaceAll("\\p{Cc}", "?");
         return line.length() > 160 ? line.substring(0, 160) + "..." : line;
     }
-
-    /// The files of the reviewed machines are not at hand, so every directory and script exists.
-    private static final SentinelMachine ANY_MACHINE =
-            new SentinelMachine() {
-                @Override
-                public @Nullable String resolve(String hostname) {
-                    return null;
-                }
-
-                @Override
-                public boolean isExecutable(String path) {
-                    return true;
-                }
-            };
 }

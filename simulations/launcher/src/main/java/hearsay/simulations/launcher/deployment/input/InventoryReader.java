@@ -3,6 +3,8 @@ package hearsay.simulations.launcher.deployment.input;
 import hearsay.gossip.model.Slot;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.console.ProgramName;
+import hearsay.simulations.faults.syntax.CopiedConfig;
+import hearsay.simulations.faults.syntax.FileLine;
 import hearsay.simulations.faults.text.InputException;
 import hearsay.simulations.faults.text.TextFileReader;
 import hearsay.simulations.launcher.deployment.Deployment;
@@ -22,10 +24,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Reads any supported input. Input that is incomplete gives an inventory with notices; input that
 /// describes no deployment at all throws [InputException].
 public final class InventoryReader {
+
+    private static final Pattern INCLUDE = Pattern.compile("(?im)^[ \\t]*+include[ \\t].*");
 
     private record ParseAttempt(
             List<Deployment> deployments, ParsedInput input, UnparsedLines unparsedLines) {
@@ -53,6 +61,24 @@ public final class InventoryReader {
         return file.equals("-")
                 ? TextFileReader.readPasted(System.in, sourceName(file))
                 : TextFileReader.readPasted(Path.of(file));
+    }
+
+    /// Replaces each `include` in the text of a file with its directives, which count as that line.
+    /// One whose files cannot be read stays, and leaves the answer undecided.
+    ///
+    /// @param fileCheck may refuse any file before it is read
+    public static String withIncludes(String text, String file, Consumer<Path> fileCheck) {
+        if (file.equals("-")) return text;
+        return INCLUDE.matcher(text)
+                .replaceAll(line ->
+                        Matcher.quoteReplacement(
+                                CopiedConfig.follow(line.group(), Path.of(file), fileCheck)
+                                        .map(InventoryReader::asOneLine)
+                                        .orElse(line.group())));
+    }
+
+    private static String asOneLine(List<FileLine> directives) {
+        return directives.stream().map(FileLine::text).collect(Collectors.joining("<br>"));
     }
 
     public static String sourceName(String file) {

@@ -151,10 +151,12 @@ public final class LikeClusterReader implements ClusterReader {
                 List.of());
     }
 
-    private static Model modelOfText(
+    private Model modelOfText(
             Path file, Optional<Path> places, int firstPort, ScenarioTargets targets) {
         String source = InventoryReader.sourceName(file.toString());
-        String text = InventoryReader.readText(file.toString());
+        String text =
+                InventoryReader.withIncludes(
+                        InventoryReader.readText(file.toString()), file.toString(), fileCheck);
         var data = InfoDataReader.find(text, source);
         if (places.isEmpty() && InventoryReader.isOnlyInfo(text, source, targets.isStudy()))
             return modelOfInfo(text, source, targets, data);

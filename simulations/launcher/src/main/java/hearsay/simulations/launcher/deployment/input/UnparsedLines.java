@@ -31,7 +31,7 @@ final class UnparsedLines {
     private static final Pattern REPLICAOF =
             Pattern.compile("(?i)(?:replicaof|slaveof)\\s++([\\w.:-]{1,253}+)\\s++(\\d{1,5})");
     private static final Pattern ELLIPSIS =
-            Pattern.compile("(?i)[\\[(<]?+ *+(?:\\.{2,}+|snip|omitted|truncated)[. ]*+[\\])>]?+");
+            Pattern.compile("(?i)[\\[(<]?+ *+(?:\\.{2,}+|…|snip|omitted|truncated)[. ]*+[\\])>]?+");
     private static final Set<String> ROLES =
             Set.of("master", "slave", "replica", "primary", "myself");
     private static final Set<String> LINK_STATES = Set.of("connected", "disconnected");

@@ -54,7 +54,7 @@ public final class PlacesFile {
     }
 
     public static PlacesFile read(Path file) {
-        return parse(TextFileReader.readPasted(file), file.toString());
+        return parse(TextFileReader.withPlainSpaces(TextFileReader.read(file)), file.toString());
     }
 
     /// @throws InputException if a row has an address but no place, or there is no place at all

@@ -33,7 +33,7 @@ class ClusterInputTest {
                 "10.0.0.1:6379> cluster nodes\n" + NODES + "10.0.0.1:6379> ",
                 "[root@db1 ~]# redis-cli -a secret cluster nodes\n```\n" + NODES + "```\n",
                 "1) \"" + NODES.replace("\n", "\\n") + "\"",
-                NODES.replace(" ", "\u00A0").replace("-", "–"),
+                NODES.replace(" ", "\u00A0"),
                 NODES.replace("\n", " "),
                 NODES.replace("\n", ""),
                 NODES.replaceAll("(?m)^", "> "),
@@ -56,18 +56,19 @@ class ClusterInputTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-16", "UTF-32LE", "windows-1252"})
-    void decodes_non_utf8_encodings(String encoding) {
-        byte[] bytes = NODES.replace(' ', '\u00A0').getBytes(Charset.forName(encoding));
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-16", "UTF-32LE"})
+    void another_encoding_is_refused_with_its_cause(String encoding) {
+        byte[] bytes = NODES.getBytes(Charset.forName(encoding));
 
-        assertThat(TextFileReader.decodePasted(bytes)).isEqualTo(NODES);
+        assertThatThrownBy(() -> TextFileReader.decodePasted(bytes, "nodes.txt"))
+                .hasMessageEndingWith("save the file as UTF-8");
     }
 
     @Test
     void resolves_shortened_ids() {
         String text =
                 NODES.replaceAll("(?m)^(\\w{8})\\w+", "$1...")
-                        .replaceAll("slave (\\w{6})\\w+", "slave $1…");
+                        .replaceAll("slave (\\w{6})\\w+", "slave $1...");
 
         assertThat(read(text).deployments().getFirst().masterOf(members(text).get(4)))
                 .contains(members(text).get(1));

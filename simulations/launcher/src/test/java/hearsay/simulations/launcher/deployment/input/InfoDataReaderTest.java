@@ -1,6 +1,5 @@
 package hearsay.simulations.launcher.deployment.input;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -419,10 +418,9 @@ class InfoDataReaderTest {
         return dataOf(load(info, "", Map.of()));
     }
 
-    /// Saves the text in UTF-16, as a redirection in Windows PowerShell does.
     private Scenario load(String info, String world, Map<String, String> settings)
             throws IOException {
-        Files.writeString(directory.resolve("info.txt"), info, UTF_16);
+        Files.writeString(directory.resolve("info.txt"), info);
         return ScenarioFile.read(
                 "about = test, parameters { data = 2g }, world { like = info.txt\n%s }"
                         .formatted(world),

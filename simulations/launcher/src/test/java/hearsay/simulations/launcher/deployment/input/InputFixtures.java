@@ -33,7 +33,9 @@ final class InputFixtures {
 
     static Inventory read(String text) {
         return InventoryReader.read(
-                TextFileReader.decodePasted(text.getBytes(UTF_8)), "input", Optional.empty());
+                TextFileReader.decodePasted(text.getBytes(UTF_8), "input"),
+                "input",
+                Optional.empty());
     }
 
     static Inventory read(String text, String places) {
@@ -42,7 +44,8 @@ final class InputFixtures {
                 "input",
                 Optional.of(
                         PlacesFile.parse(
-                                TextFileReader.decodePasted(places.getBytes(UTF_8)), "places")));
+                                TextFileReader.decodePasted(places.getBytes(UTF_8), "places"),
+                                "places")));
     }
 
     static List<Member> members(String text) {

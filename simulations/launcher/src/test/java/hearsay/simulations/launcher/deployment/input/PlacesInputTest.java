@@ -39,7 +39,7 @@ class PlacesInputTest {
                 rows("\"10.0.0.#\",\"node-#\",\"z#\"\n"),
                 "sep=;\nAddress;Machine;Zone;\n" + rows("10.0.0.#;node-#;z#;\n"),
                 "Zone,Comment,Host,IP\n" + rows("z#,\"a, b\",node-#,10.0.0.#\n"),
-                "| ip | node | az |\n|---|---|---|\n" + rows("| 10.0.0.# | node–# | z# |\n"),
+                "| ip | node | az |\n|---|---|---|\n" + rows("| 10.0.0.# | node-# | z# |\n"),
                 "10.0.0.* other elsewhere\n10.0.0.0/8 other elsewhere\n"
                         + rows("10.0.0.#:6379@16379 -> node-# z#\n"),
                 "$ kubectl get pods -o wide\n"

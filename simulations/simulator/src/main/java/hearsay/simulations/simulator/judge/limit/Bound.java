@@ -1,6 +1,6 @@
 package hearsay.simulations.simulator.judge.limit;
 
-import hearsay.simulations.faults.text.Typography;
+import hearsay.simulations.faults.text.TextFileReader;
 import hearsay.simulations.simulator.judge.metric.MetricId;
 import hearsay.simulations.simulator.judge.metric.Reading;
 import hearsay.simulations.simulator.judge.metric.Unit;
@@ -24,7 +24,7 @@ public record Bound(String metric, String comparison, String number, String suff
     /// @throws IllegalArgumentException if the text is not a bound
     public static Bound parse(String text) {
         String plain =
-                Typography.toAscii(text)
+                TextFileReader.withPlainSpaces(text)
                         .strip()
                         .replaceAll("\\s+", " ")
                         .replace("==", "=")

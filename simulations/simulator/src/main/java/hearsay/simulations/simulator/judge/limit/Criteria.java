@@ -2,7 +2,7 @@ package hearsay.simulations.simulator.judge.limit;
 
 import hearsay.simulations.faults.fault.Quantities;
 import hearsay.simulations.faults.syntax.ScenarioSection;
-import hearsay.simulations.faults.text.Typography;
+import hearsay.simulations.faults.text.TextFileReader;
 import hearsay.simulations.simulator.world.doubt.Doubt.Kind;
 import hearsay.simulations.simulator.world.doubt.Doubt.Level;
 import hearsay.simulations.simulator.world.doubt.StrictMode;
@@ -67,7 +67,8 @@ public record Criteria(
     /// Parses `95%`, `95` or `0.95`.
     public static OptionalDouble parseConfidence(String text) {
         double number =
-                Quantities.parseNumber(Typography.toAscii(text).strip().replaceFirst("%$", ""));
+                Quantities.parseNumber(
+                        TextFileReader.withPlainSpaces(text).strip().replaceFirst("%$", ""));
         double level =
                 text.contains("%") || number > 1
                         ? BigDecimal.valueOf(number).movePointLeft(2).doubleValue()

@@ -18,7 +18,7 @@ public final class BuiltInSources {
         try (InputStream file =
                 BuiltInSources.class.getResourceAsStream(DIRECTORY + "/" + name + SUFFIX)) {
             if (file == null) return Optional.empty();
-            return Optional.of(TextFileReader.decodeHocon(file.readAllBytes(), name + SUFFIX));
+            return Optional.of(TextFileReader.decode(file.readAllBytes(), name + SUFFIX));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

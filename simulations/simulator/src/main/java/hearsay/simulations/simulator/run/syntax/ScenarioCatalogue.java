@@ -151,7 +151,7 @@ public final class ScenarioCatalogue {
                                     nameOrFile, 0, unreadableReason(nameOrFile))));
         try {
             return ScenarioFile.read(
-                    TextFileReader.readHocon(Path.of(nameOrFile)), nameOrFile, settings, options);
+                    TextFileReader.read(Path.of(nameOrFile)), nameOrFile, settings, options);
         } catch (InputException e) {
             throw new InvalidScenarioException(
                     List.of(

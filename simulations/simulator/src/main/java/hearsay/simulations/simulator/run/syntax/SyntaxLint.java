@@ -6,6 +6,7 @@ import hearsay.simulations.faults.fault.TargetSelectorText;
 import hearsay.simulations.faults.syntax.FaultKeywords;
 import hearsay.simulations.faults.syntax.HoconLimits;
 import hearsay.simulations.faults.syntax.ScenarioErrors;
+import hearsay.simulations.faults.text.TextFileReader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -56,7 +57,7 @@ final class SyntaxLint {
     private Field previous = new Field("", "", 0, 0);
 
     private SyntaxLint(String text, String file, ScenarioErrors errors) {
-        this.text = text;
+        this.text = TextFileReader.withPlainSpaces(text);
         this.file = file;
         this.errors = errors;
     }

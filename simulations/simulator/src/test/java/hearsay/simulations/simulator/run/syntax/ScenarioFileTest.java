@@ -29,20 +29,21 @@ class ScenarioFileTest {
     @TempDir Path tempDir;
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-    void decodes_all_unicode_encodings(String encoding) {
-        Charset charset = Charset.forName(encoding);
+    @ValueSource(strings = {"UTF-16", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    void another_encoding_is_refused_with_its_cause(String encoding) {
+        byte[] bytes = TEXT.getBytes(Charset.forName(encoding));
 
-        assertEquals(TEXT, TextFileReader.decodeHocon(TEXT.getBytes(charset), "a.conf"));
+        var e = assertThrows(InputException.class, () -> TextFileReader.decode(bytes, "a.conf"));
+
         assertEquals(
-                TEXT, TextFileReader.decodeHocon(("\uFEFF" + TEXT).getBytes(charset), "a.conf"));
+                "a.conf: has zero bytes, as UTF-16 does; save the file as UTF-8", e.getMessage());
     }
 
     @Test
     void accepts_crlf_and_cr_line_endings() {
         for (String lineEnd : new String[] {"\r\n", "\r"}) {
             byte[] bytes = TEXT.replace("\n", lineEnd).getBytes(StandardCharsets.UTF_8);
-            assertEquals(TEXT, TextFileReader.decodeHocon(bytes, "a.conf"));
+            assertEquals(TEXT, TextFileReader.decode(bytes, "a.conf"));
         }
     }
 
@@ -50,12 +51,10 @@ class ScenarioFileTest {
     void rejects_non_utf8_file_with_line_and_cause() {
         byte[] bytes = ("lasts = 20s\n" + TEXT).getBytes(StandardCharsets.ISO_8859_1);
 
-        var e =
-                assertThrows(
-                        InputException.class, () -> TextFileReader.decodeHocon(bytes, "a.conf"));
+        var e = assertThrows(InputException.class, () -> TextFileReader.decode(bytes, "a.conf"));
 
         assertEquals(
-                "a.conf, line 2: the byte 0xF6 after 'about = \"Gr' is not valid UTF-8; save the file as UTF-8 (iconv -f WINDOWS-1252 -t UTF-8 converts a Western one)",
+                "a.conf, line 2: the byte 0xF6 is not valid UTF-8; save the file as UTF-8",
                 e.getMessage());
     }
 
@@ -82,9 +81,9 @@ class ScenarioFileTest {
     }
 
     @Test
-    void replaces_typographic_characters_only_outside_quotes() throws IOException {
+    void any_space_separates_and_punctuation_is_kept() throws IOException {
         String text =
-                "about\u00A0= “a – b”\nworld { node–timeout = 3s } # “\nworkloads = [{ kind = lists, value-size = 4kb }]\n";
+                "\uFEFFabout\u00A0= \"a – b\"\nworld { node-timeout = 3s } # “\nworkloads = [{ kind = lists, value-size = 4kb }]\n";
 
         Scenario scenario =
                 ScenarioCatalogue.find(
