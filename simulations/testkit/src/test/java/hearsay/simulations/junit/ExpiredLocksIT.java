@@ -73,6 +73,8 @@ final class ExpiredLocksIT {
 
     @Test
     void spring_integration_rejects_unlock_of_expired_lock() throws InterruptedException {
+        // It tries DELEX of Redis 8.4 first, and then a script.
+        redis.acceptDoubt("unknown-command");
         var connections = clients.newSpringConnectionFactory(redis);
         var expiredHolder =
                 new RedisLockRegistry(connections, "locks", SHORT_TTL_MILLIS).obtain("lock");

@@ -105,7 +105,8 @@ class DrawnFilesIT {
         List<String> named = List.of(changes.split("[\\s,.:]+", -1));
         return Stream.concat(launched.keySet().stream(), plain.keySet().stream())
                 .distinct()
-                .filter(name -> !named.contains(name))
+                .filter(name ->
+                        !named.contains(name.equals("user " + LauncherUser.NAME) ? "user" : name))
                 .filter(name -> !Objects.equals(launched.get(name), plain.get(name)))
                 .map(name -> "%s: %s, not %s".formatted(name, launched.get(name), plain.get(name)))
                 .toList();
@@ -181,7 +182,9 @@ class DrawnFilesIT {
             Map<String, String> settings = new TreeMap<>();
             for (int i = 0; i < pairs.size(); i += 2) settings.put(pairs.get(i), pairs.get(i + 1));
             if (isSentinel) settings.keySet().retainAll(MASTER_FIELDS);
-            else settings.put("ACL LIST", ask(node, "ACL LIST").toString());
+            else
+                for (String user : ask(node, "ACL LIST"))
+                    settings.put("user " + user.split(" ", -1)[1], user);
             return settings;
         }
     }
