@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -85,8 +86,8 @@ public final class CopiedConfig implements ConfigLines.Source {
     }
 
     /// Returns the users of the file that an `aclfile` line names, as lines of a redis.conf.
-    List<FileLine> readUsers(FileLine aclFile) {
-        String file = findFile(ByteStrings.of(aclFile.value()), aclFile);
+    List<FileLine> readUsers(FileLine directive) {
+        String file = findFile(ByteStrings.of(directive.value()), directive);
         List<FileLine> users = new ArrayList<>();
         int number = 0;
         for (String text : read(file).split("\n", -1)) {
@@ -104,6 +105,7 @@ public final class CopiedConfig implements ConfigLines.Source {
                             number);
             if (text.contains("\0"))
                 throw line.error("the line has zero bytes, as UTF-16 does; save the file as UTF-8");
+            requirePlainName(line);
             if (words.size() < 2 || !words.getFirst().equals("user") || words.get(1).isEmpty())
                 throw line.error(
                         "expected 'user NAME RULES', in lower case and with spaces. An ACL file has no comments");
@@ -187,9 +189,19 @@ public final class CopiedConfig implements ConfigLines.Source {
     @Override
     public void accept(ConfigLines.Line line) {
         FileLine directive = FileLine.of(line);
+        requirePlainName(directive);
         if (lines.size() == MAX_DIRECTIVES)
             throw directive.error("there are more than %s directives".formatted(MAX_DIRECTIVES));
         if (directive.name().equals("dir")) directory = resolve(line.words().getLast()) + "/";
         lines.add(directive);
+    }
+
+    /// An editor's space is the usual cause. The rest of such a name may be a password.
+    private static void requirePlainName(FileLine line) {
+        OptionalInt foreign = line.name().codePoints().filter(c -> c < ' ' || c > '~').findFirst();
+        if (foreign.isPresent())
+            throw line.error(
+                    "the directive's name has the character U+%04X; type the line again"
+                            .formatted(foreign.getAsInt()));
     }
 }

@@ -13,7 +13,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -70,12 +69,6 @@ record Refusal(ServerVersion version, List<FileLine> lines, int index, String re
             return new InputException(
                     lines.getFirst().file(), "%s refuses it: %s".formatted(version.id(), cause));
         FileLine line = lines.get(index);
-        OptionalInt foreign = line.name().codePoints().filter(c -> c > '~').findFirst();
-        // The rest of such a name may be a password.
-        if (foreign.isPresent())
-            return line.error(
-                    "the directive's name has the character U+%04X; type it again in ASCII"
-                            .formatted(foreign.getAsInt()));
         boolean hasComment =
                 line.words().stream().skip(1).anyMatch(word -> word.matches("#\\p{L}*"));
         return line.error(
