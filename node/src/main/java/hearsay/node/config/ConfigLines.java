@@ -3,7 +3,7 @@ package hearsay.node.config;
 import java.util.List;
 
 /// Splits redis.conf or sentinel.conf into directives, and replaces each `include` with the
-/// directives of its files. It knows no other directive.
+/// directives of its files.
 ///
 /// A line is passed on before the next is read, because `dir` changes where a later include is
 /// found.
@@ -33,24 +33,33 @@ public final class ConfigLines {
         void accept(Line line);
     }
 
-    private ConfigLines() {}
+    private final Source source;
+    private boolean followsInclude;
+    private boolean hasSave;
+    private boolean hasSaveThatAddsUp;
+
+    ConfigLines(Source source) {
+        this.source = source;
+    }
 
     /// @throws ConfigException with the first [refused line][ConfigException#line]
     public static void read(List<String> files, Source source) {
-        read(concatenate(files, source), source, 0);
+        var lines = new ConfigLines(source);
+        lines.read(lines.concatenate(files), 0);
     }
 
     public static boolean isPattern(String path) {
         return path.contains("*") || path.contains("?") || path.contains("[");
     }
 
-    static ConfigText concatenate(List<String> files, Source source) {
+    ConfigText concatenate(List<String> files) {
         var text = new ConfigText();
         for (String file : files) text.append(file, source.read(file));
         return text;
     }
 
-    static void read(ConfigText text, Source source, int depth) {
+    void read(ConfigText text, int depth) {
+        followsInclude = false;
         List<String> lines = text.lines();
         for (int i = 0; i < lines.size(); i++) {
             String content = ConfigTokenizer.trim(lines.get(i));
@@ -63,8 +72,8 @@ public final class ConfigLines {
                         "The line has zero bytes, as UTF-16 does: save the file as UTF-8");
             if (words == null)
                 throw RedisConf.fatalError(line, "Unbalanced quotes in configuration line");
-            if (isInclude(words)) include(line, source, depth);
-            else if (!words.isEmpty()) accept(line, source);
+            if (isInclude(words)) include(line, depth);
+            else if (!words.isEmpty()) accept(line);
         }
     }
 
@@ -72,18 +81,37 @@ public final class ConfigLines {
         return words.size() == 2 && ConfigTokenizer.toLowerCase(words.getFirst()).equals("include");
     }
 
-    private static void include(Line line, Source source, int depth) {
+    private void include(Line line, int depth) {
         if (depth == MAX_INCLUDE_DEPTH)
             throw RedisConf.fatalError(
                     line, "Too many nested includes: check for a file that includes itself");
-        read(concatenate(source.find(line), source), source, depth + 1);
+        read(concatenate(source.find(line)), depth + 1);
+        followsInclude = true;
     }
 
-    private static void accept(Line line, Source source) {
+    private void accept(Line line) {
         try {
+            if (ConfigTokenizer.toLowerCase(line.words().getFirst()).equals("save"))
+                beforeSave(line);
             source.accept(line);
         } catch (ConfigException reason) {
             throw RedisConf.fatalError(line, reason.text());
         }
+    }
+
+    /// The `save` lines of a file add up. But Redis and Valkey take the end of an included file for
+    /// the end of all files, so each later line replaces the save points, as CONFIG SET does. A
+    /// `save ""` before the line has that effect on any receiver.
+    private void beforeSave(Line line) {
+        if (hasSave && (followsInclude || !hasSaveThatAddsUp))
+            source.accept(
+                    new Line(
+                            List.of("save", ""),
+                            line.text,
+                            line.number,
+                            line.file,
+                            line.numberInFile));
+        hasSave = true;
+        hasSaveThatAddsUp |= !followsInclude;
     }
 }

@@ -145,12 +145,12 @@ public final class RedisConf {
     private LoadedConfig read(CommandLine commandLine) {
         Optional<String> path =
                 commandLine.file().map(file -> toAbsolutePath(files.workingDirectory(), file));
-        var source = new ServerSource();
-        ConfigText text = ConfigLines.concatenate(path.map(this::expand).orElse(List.of()), source);
+        var lines = new ConfigLines(new ServerSource());
+        ConfigText text = lines.concatenate(path.map(this::expand).orElse(List.of()));
         if (commandLine.readsStandardInput()) appendStandardInput(text);
         text.endLine();
         text.append("the command-line options", commandLine.options());
-        ConfigLines.read(text, source, 0);
+        lines.read(text, 0);
         validate();
         settings.refresh();
         if (hasStoredSeparateElections && settings.cluster().rules() == RuleName.REDIS) {

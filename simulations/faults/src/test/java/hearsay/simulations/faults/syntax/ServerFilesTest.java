@@ -59,6 +59,14 @@ class ServerFilesTest {
     }
 
     @Test
+    void save_after_an_include_replaces_the_save_points() throws IOException {
+        Files.writeString(directory.resolve("site.conf"), "save 300 10\n");
+
+        assertThat(linesOf("save 900 1\ninclude site.conf\nsave 60 5"))
+                .containsExactly("save 900 1", "save 300 10", "save \"\"", "save 60 5");
+    }
+
+    @Test
     void an_acl_file_has_no_quotes_and_replaces_requirepass() throws IOException {
         Files.writeString(directory.resolve("users.acl"), "user a on >\"it's\r\n");
 
