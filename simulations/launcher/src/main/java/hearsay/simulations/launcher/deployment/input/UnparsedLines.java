@@ -32,6 +32,10 @@ final class UnparsedLines {
             Pattern.compile("(?i)(?:replicaof|slaveof)\\s++([\\w.:-]{1,253}+)\\s++(\\d{1,5})");
     private static final Pattern ELLIPSIS =
             Pattern.compile("(?i)[\\[(<]?+ *+(?:\\.{2,}+|…|snip|omitted|truncated)[. ]*+[\\])>]?+");
+
+    /// Matches a dash that a word processor has put into a range of slots, or a setting's name.
+    private static final Pattern CHANGED_HYPHEN = Pattern.compile("\\w[\\u2010-\\u2015\\u2212]\\w");
+
     private static final Set<String> ROLES =
             Set.of("master", "slave", "replica", "primary", "myself");
     private static final Set<String> LINK_STATES = Set.of("connected", "disconnected");
@@ -130,6 +134,8 @@ final class UnparsedLines {
 
     private Risk assessRisk(Line line) {
         if (line.rest().isEmpty()) return Risk.NONE;
+        if (!line.isComment() && CHANGED_HYPHEN.matcher(line.rest()).find())
+            return Risk.POSSIBLY_RELEVANT;
         List<String> tokens =
                 SEPARATOR
                         .splitAsStream(line.rest().toLowerCase(Locale.ROOT))

@@ -65,6 +65,15 @@ class ClusterInputTest {
     }
 
     @Test
+    void a_changed_hyphen_is_reported_and_not_taken_for_a_missing_slot_or_setting() {
+        for (String text :
+                List.of(
+                        NODES.replace("0-5460", "0\u20135460"),
+                        NODES + "cluster\u2013replica\u2013no\u2013failover yes\n"))
+            assertThat(read(text).notices().toString()).contains("was not understood");
+    }
+
+    @Test
     void resolves_shortened_ids() {
         String text =
                 NODES.replaceAll("(?m)^(\\w{8})\\w+", "$1...")

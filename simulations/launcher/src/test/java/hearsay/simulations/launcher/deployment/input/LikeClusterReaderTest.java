@@ -48,6 +48,14 @@ class LikeClusterReaderTest {
     }
 
     @Test
+    void an_include_among_the_members_is_followed() throws IOException {
+        write("site.conf", "hz 20\ncluster-node-timeout 4321\n");
+        write("all.txt", NODES + "port 6379\ninclude /absent/site.conf\n");
+
+        assertThat(loadScenario("like = all.txt").world().nodeTimeout().toMillis()).isEqualTo(4321);
+    }
+
+    @Test
     void orders_masters_first_and_applies_places_file() throws IOException {
         Scenario scenario = loadScenario("like = nodes.txt, places = places.txt");
 

@@ -44,8 +44,9 @@ public final class TerminalProgress implements AutoCloseable {
         progress.builder
                 .continuousUpdate()
                 .setRenderer((state, width) -> {
-                    String text = state.getExtraMessage();
-                    return text.substring(0, Math.clamp(width, 0, text.length()));
+                    // Spaces erase the rest of a longer text.
+                    int length = Math.max(0, width);
+                    return (state.getExtraMessage() + " ".repeat(length)).substring(0, length);
                 });
         return progress;
     }
