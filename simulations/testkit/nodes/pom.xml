@@ -84,8 +84,9 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <!-- node.jar and sentinel.jar are beside lib/. The JDK's TLS replaces BoringSSL, which has 5 MB. -->
-              <excludeArtifactIds>node,sentinel,netty-tcnative-boringssl-static</excludeArtifactIds>
+              <!-- node.jar and sentinel.jar are beside lib/. The JDK's TLS replaces BoringSSL, which has 5 MB.
+                   Akka needs akka-pki only to rotate keys. -->
+              <excludeArtifactIds>node,sentinel,netty-tcnative-boringssl-static,netty-tcnative-classes,akka-pki_2.13,asn-one</excludeArtifactIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>

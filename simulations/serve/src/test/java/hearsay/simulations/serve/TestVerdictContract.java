@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisCluster;
@@ -517,7 +518,12 @@ abstract class TestVerdictContract {
         if (group.json().getString("type").equals("cluster"))
             return new JedisCluster(new HostAndPort("127.0.0.1", group.port()));
         var url = URI.create(group.get("").getString("url"));
-        return RedisClient.create(url.getHost(), url.getPort());
+        // To negotiate a protocol, Jedis would connect before its first command.
+        var config = DefaultJedisClientConfig.builder().serverDefaultProtocol().build();
+        return RedisClient.builder()
+                .hostAndPort(url.getHost(), url.getPort())
+                .clientConfig(config)
+                .build();
     }
 
     private Object subscribe() {

@@ -13,6 +13,7 @@ import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
 import java.nio.file.Files;
 import java.util.HashSet;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import org.junit.jupiter.api.Nested;
@@ -79,18 +80,20 @@ final class TlsIT {
         void jedis_finds_new_master_after_failover(Sentinels sentinels) {
             var addresses = sentinels.addresses().stream().map(HostAndPort::from).collect(toSet());
             var config = tlsClientConfig(sentinels.tls().context());
-            var builder =
-                    RedisSentinelClient.builder()
-                            .masterName(sentinels.masterName())
-                            .sentinels(addresses)
-                            .clientConfig(config)
-                            .sentinelClientConfig(config);
-            try (var jedis = builder.build()) {
+            Supplier<RedisSentinelClient> clients =
+                    () ->
+                            RedisSentinelClient.builder()
+                                    .masterName(sentinels.masterName())
+                                    .sentinels(addresses)
+                                    .clientConfig(config)
+                                    .sentinelClientConfig(config)
+                                    .build();
+            try (var jedis = clients.get()) {
                 jedis.set("order", "12");
                 sentinels.awaitReplicated();
                 sentinels.failover();
             }
-            try (var jedis = builder.build()) {
+            try (var jedis = clients.get()) {
                 assertThat(jedis.get("order")).isEqualTo("12");
             }
         }

@@ -12,11 +12,19 @@ public final class TerminalProgress implements AutoCloseable {
 
     private static final int UPDATE_MILLIS = 200;
 
-    private final ProgressBarBuilder builder =
-            new ProgressBarBuilder().setUpdateIntervalMillis(UPDATE_MILLIS).clearDisplayOnFinish();
+    /// Null without a terminal. The test kit, which never has one, lacks the library.
+    private final @Nullable ProgressBarBuilder builder;
+
     private volatile @Nullable ProgressBar bar;
 
-    private TerminalProgress() {}
+    private TerminalProgress() {
+        builder =
+                isShown()
+                        ? new ProgressBarBuilder()
+                                .setUpdateIntervalMillis(UPDATE_MILLIS)
+                                .clearDisplayOnFinish()
+                        : null;
+    }
 
     /// Returns whether standard error is a terminal, which the launcher script knows.
     public static boolean isShown() {
@@ -28,19 +36,21 @@ public final class TerminalProgress implements AutoCloseable {
     /// @param unit the plural of what is counted
     public static TerminalProgress bar(String task, long total, String unit) {
         var progress = new TerminalProgress();
+        if (progress.builder == null) return progress;
         progress.builder
                 .setTaskName(ControlCharacters.escape(task))
                 .setInitialMax(total)
                 .setUnit(" " + unit, 1)
                 .setStyle(ProgressBarStyle.ASCII)
                 .showSpeed();
-        if (isShown()) progress.bar = progress.builder.build();
+        progress.bar = progress.builder.build();
         return progress;
     }
 
     /// Returns a line for work without a known end. It appears with its first text.
     public static TerminalProgress line() {
         var progress = new TerminalProgress();
+        if (progress.builder == null) return progress;
         progress.builder
                 .continuousUpdate()
                 .setRenderer((state, width) -> {
@@ -63,7 +73,7 @@ public final class TerminalProgress implements AutoCloseable {
 
     /// Sets the text of the line, or the text after the bar.
     public synchronized void show(String text) {
-        if (!isShown()) return;
+        if (builder == null) return;
         ProgressBar shown = bar == null ? builder.build() : bar;
         bar = shown;
         shown.setExtraMessage(ControlCharacters.escape(text));
