@@ -518,8 +518,8 @@ abstract class TestVerdictContract {
         if (group.json().getString("type").equals("cluster"))
             return new JedisCluster(new HostAndPort("127.0.0.1", group.port()));
         var url = URI.create(group.get("").getString("url"));
-        // To negotiate a protocol, Jedis would connect before its first command.
-        var config = DefaultJedisClientConfig.builder().serverDefaultProtocol().build();
+        // To learn the protocol, Jedis would connect before its first command.
+        var config = DefaultJedisClientConfig.builder().resp2().build();
         return RedisClient.builder()
                 .hostAndPort(url.getHost(), url.getPort())
                 .clientConfig(config)
