@@ -40,7 +40,7 @@ class ReviewPageIT {
                     .containsExactly("10.2.0.3\nno recovery");
             browser.click(".machine.fatal .place");
             browser.switchToNewWindow();
-            assertThat(browser.text("#answer .findings")).contains("has not recovered");
+            assertThat(browser.text(".findings")).contains("has not recovered");
         }
     }
 

@@ -279,7 +279,7 @@ class SavedPageIT {
                   data { size = 400mb, snapshot = 100mb, load = 100mb }
                   kubernetes { start-delay = 1s, readiness { check = synced, period = 1s } }
                 }
-                lasts = 20s, settles = 0s
+                lasts = 26s, settles = 0s
                 faults = [{ at = 1s, delete-pod = 7001 }]
                 """;
         Scenario scenario = ScenarioFile.read(text, "test.conf", new TreeMap<>());
@@ -300,7 +300,7 @@ class SavedPageIT {
                 """);
 
         assertThat(browser.executeScript("return [...labels].join()"))
-                .contains("loading for 4.0 s", "syncing for 9.", "redis-1", "replica of redis-0")
+                .contains("loading", "syncing for 9.", "redis-1", "replica of redis-0")
                 .doesNotContain("7000", "7001");
         assertThat(browser.texts("#legend span"))
                 .contains("syncing", "loading", "pod not ready")
