@@ -10,18 +10,17 @@ public final class ConfigException extends RuntimeException {
 
     private final String code;
     private final String reason;
-    private final ConfigLines.@Nullable Line line;
+    private final @Nullable DirectiveLine line;
 
     ConfigException(String text) {
         this(text, text, null);
     }
 
-    ConfigException(String text, String reason, ConfigLines.@Nullable Line line) {
+    ConfigException(String text, String reason, @Nullable DirectiveLine line) {
         this("ERR", text, reason, line);
     }
 
-    private ConfigException(
-            String code, String text, String reason, ConfigLines.@Nullable Line line) {
+    private ConfigException(String code, String text, String reason, @Nullable DirectiveLine line) {
         super(text, null, false, false);
         this.code = code;
         this.reason = reason;
@@ -50,7 +49,7 @@ public final class ConfigException extends RuntimeException {
     }
 
     /// Returns the line of a file that is refused, unless the error concerns several.
-    public Optional<ConfigLines.Line> line() {
+    public Optional<DirectiveLine> line() {
         return Optional.ofNullable(line);
     }
 

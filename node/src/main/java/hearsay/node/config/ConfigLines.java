@@ -12,25 +12,16 @@ public final class ConfigLines {
     /// Maximum include depth. In practice only a file that includes itself reaches it.
     private static final int MAX_INCLUDE_DEPTH = 32;
 
-    /// @param words byte strings
-    /// @param number the line's number as Redis counts: through all files that one pattern matches
-    public record Line(List<String> words, String text, int number, String file, int numberInFile) {
-
-        public String location() {
-            return "line " + numberInFile + " of " + file;
-        }
-    }
-
     /// The files to read, and the receiver of their directives. Names and text are byte strings.
     public interface Source {
 
         /// Returns the files that an `include` line names, in order.
-        List<String> find(Line include);
+        List<String> find(DirectiveLine include);
 
         String read(String file);
 
         /// @throws ConfigException with the reason for which the line is refused
-        void accept(Line line);
+        void accept(DirectiveLine line);
     }
 
     private final Source source;
@@ -65,13 +56,13 @@ public final class ConfigLines {
             String content = ConfigTokenizer.trim(lines.get(i));
             if (content.isEmpty() || content.startsWith("#")) continue;
             List<String> words = ConfigTokenizer.split(content);
-            Line line = text.lineAt(i, content, words == null ? List.of() : words);
+            DirectiveLine line = text.lineAt(i, content, words == null ? List.of() : words);
             if (content.contains("\0"))
-                throw RedisConf.fatalError(
+                throw FatalErrors.of(
                         text.lineAt(i, "", List.of()),
                         "The line has zero bytes, as UTF-16 does: save the file as UTF-8");
             if (words == null)
-                throw RedisConf.fatalError(line, "Unbalanced quotes in configuration line");
+                throw FatalErrors.of(line, "Unbalanced quotes in configuration line");
             if (isInclude(words)) include(line, depth);
             else if (!words.isEmpty()) accept(line);
         }
@@ -81,36 +72,36 @@ public final class ConfigLines {
         return words.size() == 2 && ConfigTokenizer.toLowerCase(words.getFirst()).equals("include");
     }
 
-    private void include(Line line, int depth) {
+    private void include(DirectiveLine line, int depth) {
         if (depth == MAX_INCLUDE_DEPTH)
-            throw RedisConf.fatalError(
+            throw FatalErrors.of(
                     line, "Too many nested includes: check for a file that includes itself");
         read(concatenate(source.find(line)), depth + 1);
         followsInclude = true;
     }
 
-    private void accept(Line line) {
+    private void accept(DirectiveLine line) {
         try {
             if (ConfigTokenizer.toLowerCase(line.words().getFirst()).equals("save"))
                 beforeSave(line);
             source.accept(line);
         } catch (ConfigException reason) {
-            throw RedisConf.fatalError(line, reason.text());
+            throw FatalErrors.of(line, reason.text());
         }
     }
 
     /// The `save` lines of a file add up. But Redis and Valkey take the end of an included file for
     /// the end of all files, so each later line replaces the save points, as CONFIG SET does. A
     /// `save ""` before the line has that effect on any receiver.
-    private void beforeSave(Line line) {
+    private void beforeSave(DirectiveLine line) {
         if (hasSave && (followsInclude || !hasSaveThatAddsUp))
             source.accept(
-                    new Line(
+                    new DirectiveLine(
                             List.of("save", ""),
-                            line.text,
-                            line.number,
-                            line.file,
-                            line.numberInFile));
+                            line.text(),
+                            line.number(),
+                            line.file(),
+                            line.numberInFile()));
         hasSave = true;
         hasSaveThatAddsUp |= !followsInclude;
     }

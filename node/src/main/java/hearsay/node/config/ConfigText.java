@@ -28,10 +28,10 @@ final class ConfigText {
         return ConfigTokenizer.splitOn(text.toString(), '\n');
     }
 
-    ConfigLines.Line lineAt(int index, String content, List<String> words) {
+    DirectiveLine lineAt(int index, String content, List<String> words) {
         Origin source = new Origin(0, "");
         for (Origin origin : origins) if (origin.firstLineIndex <= index) source = origin;
-        return new ConfigLines.Line(
+        return new DirectiveLine(
                 words, content, index + 1, source.name, index - source.firstLineIndex + 1);
     }
 }

@@ -15,7 +15,7 @@ public record LoadedConfig(
         Optional<String> file,
         List<String> warnings,
         List<Rename> renames,
-        List<ConfigLines.Line> sentinel) {
+        List<DirectiveLine> sentinel) {
 
     /// A `rename-command` directive. An empty new name disables the command.
     public record Rename(String command, String newName) {}

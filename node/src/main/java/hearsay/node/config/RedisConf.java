@@ -38,8 +38,6 @@ public final class RedisConf {
     public static final String VERSION_LINE =
             "Redis server v=" + REDIS_VERSION + " sha=00000000:0 malloc=jvm bits=64 build=hearsay";
 
-    private static final String FATAL_HEADING =
-            "\n*** FATAL CONFIG FILE ERROR (Redis " + REDIS_VERSION + ") ***\n";
     private static final String BAD_DIRECTIVE = "Bad directive or wrong number of arguments";
 
     private static final String NO_SUCH_COMMAND = "No such command in rename-command";
@@ -76,7 +74,7 @@ public final class RedisConf {
     private final Set<String> removedCommands = new TreeSet<>();
     private final Set<String> addedCommands = new TreeSet<>();
     private final List<UserLine> users = new ArrayList<>();
-    private final List<ConfigLines.Line> sentinelLines = new ArrayList<>();
+    private final List<DirectiveLine> sentinelLines = new ArrayList<>();
     private boolean hasStoredSeparateElections;
     private boolean modulesLoaded;
     private boolean modulesConfigured;
@@ -119,29 +117,6 @@ public final class RedisConf {
         return new RedisConf(files, (_, name) -> isCommand.test(name), true).read(commandLine);
     }
 
-    /// Returns Redis' fatal error for a line, plus its location. Unlike Redis, it redacts
-    /// passwords.
-    public static ConfigException fatalError(ConfigLines.Line line, String reason) {
-        return fatalError(line, reason, line.location());
-    }
-
-    private static ConfigException fatalError(
-            ConfigLines.Line line, String reason, String location) {
-        String details =
-                """
-                Reading the configuration file, at line %s
-                >>> '%s'
-                %s
-                (%s)\
-                """
-                        .formatted(
-                                line.number(),
-                                ConfigLineRedactor.of(line.text()),
-                                reason,
-                                location);
-        return new ConfigException(FATAL_HEADING + details + "\n", reason, line);
-    }
-
     private LoadedConfig read(CommandLine commandLine) {
         Optional<String> path =
                 commandLine.file().map(file -> toAbsolutePath(files.workingDirectory(), file));
@@ -167,7 +142,7 @@ public final class RedisConf {
         return new LoadedConfig(settings, path, List.copyOf(warnings), renames, sentinelLines);
     }
 
-    private void readLine(ConfigLines.Line line) {
+    private void readLine(DirectiveLine line) {
         List<String> args = line.words();
         String name = ConfigTokenizer.toLowerCase(args.getFirst());
         if (sentinel && name.equals("sentinel") && args.size() > 1) {
@@ -178,11 +153,11 @@ public final class RedisConf {
             if (name.equals("rename-command") && args.size() == 3)
                 deferredRenameErrors.put(
                         ConfigTokenizer.toLowerCase(args.get(1)),
-                        fatalError(line, NO_SUCH_COMMAND));
+                        FatalErrors.of(line, NO_SUCH_COMMAND));
             if (DirectiveTable.isNewerThanDefault(name))
                 deferredDirectiveErrors.putIfAbsent(
                         name,
-                        fatalError(
+                        FatalErrors.of(
                                 line,
                                 BAD_DIRECTIVE,
                                 "%s; hearsay-version %s has it"
@@ -218,7 +193,7 @@ public final class RedisConf {
         return new UserLine(name, rules, location);
     }
 
-    private void readDirective(String name, ConfigLines.Line line) {
+    private void readDirective(String name, DirectiveLine line) {
         List<String> args = line.words();
         Directive<?> directive = Directives.find(name);
         if (directive != null && NewerDirectives.gainsValues(name)) {
@@ -229,7 +204,7 @@ public final class RedisConf {
                         try {
                             set(DirectiveTable.of(version).require(name), args);
                         } catch (ConfigException reason) {
-                            throw fatalError(line, reason.text());
+                            throw FatalErrors.of(line, reason.text());
                         }
                     });
         } else if (directive != null) {
@@ -299,7 +274,7 @@ public final class RedisConf {
     private final class ServerSource implements ConfigLines.Source {
 
         @Override
-        public List<String> find(ConfigLines.Line include) {
+        public List<String> find(DirectiveLine include) {
             return expand(
                     DirectiveValues.resolvePath(settings.getString("dir"), include.words().get(1)));
         }
@@ -316,7 +291,7 @@ public final class RedisConf {
         }
 
         @Override
-        public void accept(ConfigLines.Line line) {
+        public void accept(DirectiveLine line) {
             readLine(line);
         }
     }
@@ -337,7 +312,7 @@ public final class RedisConf {
         settings.userLines(users);
         boolean cluster = settings.getBoolean("cluster-enabled");
         if (cluster && settings.<Optional<HostPort>>value("replicaof").isPresent()) {
-            throw fatalError("replicaof directive not allowed in cluster mode");
+            throw FatalErrors.of("replicaof directive not allowed in cluster mode");
         }
         if (modulesConfigured && !modulesLoaded) {
             throw new ConfigException(
@@ -397,17 +372,13 @@ public final class RedisConf {
         try {
             files.checkWritable(DirectiveValues.resolvePath(settings.getString("dir"), logfile));
         } catch (IOException error) {
-            throw fatalError(
+            throw FatalErrors.of(
                     "Can't open the log file: "
                             + error.getMessage()
                             + "\n(logfile "
                             + logfile
                             + ")");
         }
-    }
-
-    private static ConfigException fatalError(String reason) {
-        return new ConfigException(FATAL_HEADING + reason + "\n", reason, null);
     }
 
     private static List<String> dropFirst(List<String> args) {

@@ -329,7 +329,7 @@ class RedisConfTest {
 
         assertThat(loaded.sentinel())
                 .containsExactly(
-                        new ConfigLines.Line(
+                        new DirectiveLine(
                                 List.of("sentinel", "monitor", "mine", "127.0.0.1", "1", "2"),
                                 "sentinel monitor mine 127.0.0.1 1 2",
                                 2,

@@ -1,7 +1,8 @@
 package hearsay.sentinel.config;
 
 import hearsay.node.config.ByteStrings;
-import hearsay.node.config.ConfigLines.Line;
+import hearsay.node.config.DirectiveLine;
+import hearsay.node.config.FatalErrors;
 import hearsay.node.config.LoadedConfig;
 import hearsay.node.config.RedisConf;
 import hearsay.sentinel.member.SentinelMachine;
@@ -57,9 +58,9 @@ public final class SentinelConf {
     /// @throws hearsay.node.config.ConfigException with the fatal message to print: the line, its
     ///   number, its location and the error
     public static SentinelSettings read(LoadedConfig config, SentinelMachine machine) {
-        var globalLines = new ArrayList<Line>();
-        var monitorLines = new ArrayList<Line>();
-        var masterLines = new ArrayList<Line>();
+        var globalLines = new ArrayList<DirectiveLine>();
+        var monitorLines = new ArrayList<DirectiveLine>();
+        var masterLines = new ArrayList<DirectiveLine>();
         for (var line : config.sentinel()) {
             var name = line.words().get(1).toLowerCase(Locale.ROOT);
             if (name.equals("monitor")) monitorLines.add(line);
@@ -84,17 +85,17 @@ public final class SentinelConf {
                 .withLogLevel(config.settings().server().loglevel());
     }
 
-    private static List<String> decodeArgs(Line line) {
+    private static List<String> decodeArgs(DirectiveLine line) {
         return line.words().stream().skip(1).map(ByteStrings::toText).toList();
     }
 
-    private static void read(Line line, Runnable parser) {
+    private static void read(DirectiveLine line, Runnable parser) {
         try {
             if (!line.words().stream().allMatch(ByteStrings::isUtf8))
                 throw new InvalidDirectiveException(NOT_UTF_8_ERROR);
             parser.run();
         } catch (InvalidDirectiveException error) {
-            throw RedisConf.fatalError(line, error.reason());
+            throw FatalErrors.of(line, error.reason());
         }
     }
 

@@ -6,6 +6,7 @@ import hearsay.node.config.ConfigException;
 import hearsay.node.config.ConfigFileDecoder;
 import hearsay.node.config.ConfigLines;
 import hearsay.node.config.ConfigTokenizer;
+import hearsay.node.config.DirectiveLine;
 import hearsay.node.config.DiskConfigFiles;
 import hearsay.node.disk.FileNames;
 import hearsay.simulations.faults.text.InputException;
@@ -60,8 +61,7 @@ public final class CopiedConfig implements ConfigLines.Source {
         try {
             return Optional.of(
                     config.readAll(
-                            config.find(
-                                    new ConfigLines.Line(words, line, 0, config.firstFile, 0))));
+                            config.find(new DirectiveLine(words, line, 0, config.firstFile, 0))));
         } catch (InputException _) {
             return Optional.empty();
         }
@@ -115,7 +115,7 @@ public final class CopiedConfig implements ConfigLines.Source {
     }
 
     @Override
-    public List<String> find(ConfigLines.Line include) {
+    public List<String> find(DirectiveLine include) {
         FileLine line = FileLine.of(include);
         String path = include.words().get(1);
         if (fileCount > MAX_FILES)
@@ -187,7 +187,7 @@ public final class CopiedConfig implements ConfigLines.Source {
     }
 
     @Override
-    public void accept(ConfigLines.Line line) {
+    public void accept(DirectiveLine line) {
         FileLine directive = FileLine.of(line);
         requirePlainName(directive);
         if (lines.size() == MAX_DIRECTIVES)

@@ -1,8 +1,8 @@
 package hearsay.simulations.faults.syntax;
 
 import hearsay.node.config.ByteStrings;
-import hearsay.node.config.ConfigLines;
 import hearsay.node.config.ConfigTokenizer;
+import hearsay.node.config.DirectiveLine;
 import hearsay.node.config.StockConfig;
 import hearsay.node.version.ServerVersion;
 import hearsay.simulations.faults.text.InputException;
@@ -48,7 +48,7 @@ public record FileLine(List<String> words, String file, int number) {
         return of(bytes, file, number);
     }
 
-    static FileLine of(ConfigLines.Line line) {
+    static FileLine of(DirectiveLine line) {
         return of(line.words(), ByteStrings.toText(line.file()), line.numberInFile());
     }
 
