@@ -44,14 +44,16 @@ public final class BeliefLogConverter {
         NodeReport report = node.report().orElseThrow();
         SortedMap<String, Belief> beliefs = beliefs(report.nodes(), names);
         Belief self = beliefs.get(name);
-        boolean isReplica = !report.isMaster() && !node.member().kind().isSentinel();
+        // A replica that has just started may not know its master's address yet.
+        boolean hasMaster =
+                !report.isMaster() && !node.member().kind().isSentinel() && report.masterPort() > 0;
         log.recordState(
                 nanos,
                 name,
                 new NodeState(
                         condition(node),
                         report.isMaster(),
-                        isReplica ? Integer.toString(report.masterPort()) : "",
+                        hasMaster ? Integer.toString(report.masterPort()) : "",
                         self == null ? 0 : self.configEpoch(),
                         report.currentEpoch(),
                         report.clusterState().equals("ok")));
