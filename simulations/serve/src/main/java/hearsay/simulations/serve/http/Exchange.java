@@ -25,7 +25,7 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// One HTTP request and its response.
+/// An HTTP request, with the methods that send its response.
 public final class Exchange {
 
     private static final Pattern ILLEGAL_IN_URL = Pattern.compile("[^\\w%/?:@!$&'()*+,;=.~-]");

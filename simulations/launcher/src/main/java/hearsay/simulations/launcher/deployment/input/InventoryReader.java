@@ -64,7 +64,7 @@ public final class InventoryReader {
     }
 
     /// Replaces each `include` in the text of a file with its directives, which count as that line.
-    /// One whose files cannot be read stays, and leaves the answer undecided.
+    /// An `include` whose files cannot be read stays in the text, and leaves the answer undecided.
     ///
     /// @param fileCheck may refuse any file before it is read
     public static String withIncludes(String text, String file, Consumer<Path> fileCheck) {

@@ -9,6 +9,7 @@ import hearsay.simulations.simulator.run.scenario.Scenario;
 import hearsay.simulations.simulator.run.syntax.ScenarioCatalogue;
 import hearsay.simulations.simulator.run.syntax.ScenarioFile;
 import hearsay.tiers.ComputeOnly;
+import hearsay.tiers.Eventually;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URI;
@@ -299,9 +300,17 @@ class SavedPageIT {
                 document.querySelector('#lanes-box').dispatchEvent(new Event('scroll'));
                 """);
 
-        assertThat(browser.executeScript("return [...labels].join()"))
-                .contains("loading", "syncing for 9.", "redis-1", "replica of redis-0")
-                .doesNotContain("7000", "7001");
+        // The role fits only after the sync, and the first duration only in a narrower window.
+        browser.executeScript("location.hash = 'from=0&to=18'");
+
+        Eventually.holds(() ->
+                assertThat(browser.executeScript("return [...labels].join()"))
+                        .contains(
+                                "loading for 4.0 s",
+                                "syncing for 9.",
+                                "redis-1",
+                                "replica of redis-0")
+                        .doesNotContain("7000", "7001"));
         assertThat(browser.texts("#legend span"))
                 .contains("syncing", "loading", "pod not ready")
                 .doesNotContain("partitioned");
