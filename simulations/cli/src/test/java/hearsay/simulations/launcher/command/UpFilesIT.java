@@ -14,6 +14,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -126,6 +127,36 @@ class UpFilesIT {
                                     "--cluster-announce-hostname",
                                     hostname))
                     .contains(expected);
+        } finally {
+            run("down", "--purge");
+        }
+    }
+
+    @Test
+    void a_cluster_that_starts_again_has_its_redirects_checked_again() throws IOException {
+        String server = ExternalTools.requireServer("redis-7.2").toString();
+        int port = FIRST_PORT + 27;
+        try {
+            assertThat(
+                            run(
+                                    "up",
+                                    "--on",
+                                    server,
+                                    "--masters",
+                                    "1",
+                                    "--replicas",
+                                    "0",
+                                    "--port",
+                                    "" + port))
+                    .endsWith("exit 0");
+            assertThat(call(port, "", "SET", "a", "1")).isEqualTo("OK");
+            assertThat(run("down")).endsWith("exit 0");
+            Files.writeString(
+                    directory.resolve("launch/" + port + "/redis.conf"),
+                    "cluster-preferred-endpoint-type hostname\n",
+                    StandardOpenOption.APPEND);
+
+            assertThat(run("up")).contains("redirected to ?:").endsWith("exit 2");
         } finally {
             run("down", "--purge");
         }

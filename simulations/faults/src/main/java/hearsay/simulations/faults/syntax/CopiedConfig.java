@@ -52,16 +52,17 @@ public final class CopiedConfig implements ConfigLines.Source {
     }
 
     /// Returns the directives that one line of a file includes; empty if it is no `include`, or
-    /// they cannot be read.
+    /// they cannot be read. Pasted text may come from any machine, so a pattern must match here.
     public static Optional<List<FileLine>> follow(
             String line, Path file, Consumer<Path> fileCheck) {
         List<String> words = ConfigTokenizer.split(ByteStrings.of(line));
         if (words == null || !ConfigLines.isInclude(words)) return Optional.empty();
         var config = new CopiedConfig(file, fileCheck);
         try {
-            return Optional.of(
+            List<FileLine> lines =
                     config.readAll(
-                            config.find(new DirectiveLine(words, line, 0, config.firstFile, 0))));
+                            config.find(new DirectiveLine(words, line, 0, config.firstFile, 0)));
+            return config.unmatchedPatterns.isEmpty() ? Optional.of(lines) : Optional.empty();
         } catch (InputException _) {
             return Optional.empty();
         }

@@ -14,6 +14,7 @@ import hearsay.simulations.launcher.process.ClusterOverview;
 import hearsay.simulations.launcher.process.LaunchedMember;
 import hearsay.simulations.launcher.process.NodeStatus;
 import hearsay.simulations.launcher.process.PendingLaunch;
+import hearsay.simulations.launcher.process.RedirectCheck;
 import hearsay.simulations.launcher.process.SentinelProcesses;
 import hearsay.simulations.launcher.program.NodeKind;
 import java.io.IOException;
@@ -130,7 +131,10 @@ final class ClusterLaunch {
                         });
                 nodesConf.ifPresent(formation::adoptNodeIds);
                 formCluster(formation, nodesConf.isPresent(), progress);
-                formation.awaitRedirects();
+                // Other announced ports belong to proxies, which do not listen yet.
+                if (plan.cluster() && peerPortOffset == 0)
+                    new RedirectCheck(members, node -> node.access(cluster.directory()))
+                            .await(timeoutSeconds);
                 if (assignment.overAkka() && sentinels.ports().isEmpty())
                     awaitAkkaCluster(assignment.jvmCount(), progress);
                 if (!withLaunchTimeout(extraDirectives).equals(extraDirectives)) {

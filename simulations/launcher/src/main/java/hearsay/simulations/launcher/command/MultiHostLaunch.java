@@ -9,6 +9,7 @@ import hearsay.simulations.launcher.machines.Placement;
 import hearsay.simulations.launcher.process.AkkaOverview;
 import hearsay.simulations.launcher.process.ClusterOverview;
 import hearsay.simulations.launcher.process.LaunchedMember;
+import hearsay.simulations.launcher.process.RedirectCheck;
 import hearsay.simulations.launcher.program.NodeAccess;
 import hearsay.simulations.launcher.program.NodeKind;
 import hearsay.simulations.launcher.program.RespConnection;
@@ -109,6 +110,8 @@ record MultiHostLaunch(
                         .formatted(hosts.fetchMembers().size(), placement.usedMachines().size()),
                 () -> hosts.agents().run(forAllMachines(args), timeoutSeconds + GRACE_SECONDS));
         progress.step("Waiting until all agree and are in sync", this::awaitHealth);
+        NodeAccess access = hosts.access();
+        new RedirectCheck(hosts.fetchMembers(), _ -> access).await(timeoutSeconds);
         setConfigOnAll(ClusterLaunch.NODE_TIMEOUT, ClusterLaunch.nodeTimeoutOf(extraDirectives));
         files.writeRedisConf(extraDirectives);
         for (Machine machine : placement.usedMachines())

@@ -26,6 +26,7 @@ import hearsay.simulations.launcher.process.NodeStatus;
 import hearsay.simulations.launcher.process.PendingLaunch;
 import hearsay.simulations.launcher.process.PrimaryProcess;
 import hearsay.simulations.launcher.process.PrivateNetwork;
+import hearsay.simulations.launcher.process.RedirectCheck;
 import hearsay.simulations.launcher.process.StateFile;
 import hearsay.simulations.launcher.program.NodeAccess;
 import hearsay.simulations.launcher.program.NodeKind;
@@ -622,6 +623,9 @@ public final class UpCommand implements Callable<Integer> {
         progress.step(
                 "Waiting until all nodes are healthy",
                 () -> awaitHealth(this::overview, clusterOption));
+        if (state.isClusterMode())
+            new RedirectCheck(state.members(), node -> node.access(clusterOption.directory()))
+                    .await(timeoutSeconds);
         out.println();
         finishLaunch(overview(), out);
         out.println("Watch it:    " + ProgramName.NAME + " watch" + clusterOption.dirOption());
@@ -667,6 +671,8 @@ public final class UpCommand implements Callable<Integer> {
                 () -> new MultiHostRestart(cluster, out).start(state, timeoutSeconds));
         Supplier<ClusterOverview> probe = () -> cluster.overview(cluster.state());
         progress.step("Waiting until all nodes are healthy", () -> awaitHealth(probe, cluster));
+        NodeAccess access = cluster.hostedCluster().orElseThrow().access();
+        new RedirectCheck(state.members(), _ -> access).await(timeoutSeconds);
         ClusterOverview overview = probe.get();
         out.println();
         out.print(overview.table());

@@ -230,22 +230,6 @@ public final class ClusterFormation implements AutoCloseable {
                 });
     }
 
-    /// Waits until a client can follow the redirects of every node.
-    public void awaitRedirects() throws InterruptedException {
-        // The proxies at the announced ports do not listen yet.
-        if (!plan.cluster() || peerPortOffset != 0) return;
-        var check = new RedirectCheck(directory, members, ids, REPLY_TIMEOUT_MILLIS);
-        await(
-                members,
-                member -> {
-                    try {
-                        return check.findProblem(member, connection(member.port()));
-                    } catch (IOException e) {
-                        throw connectionLost(member.port(), e);
-                    }
-                });
-    }
-
     /// Makes every node save its nodes.conf, without waiting for the replies. A JVM's first save
     /// takes tens of milliseconds, and would otherwise delay the votes of the first election.
     public void warmUpConfigWriters() {

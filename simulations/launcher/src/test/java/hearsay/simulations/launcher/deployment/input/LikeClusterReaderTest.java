@@ -56,6 +56,14 @@ class LikeClusterReaderTest {
     }
 
     @Test
+    void a_pasted_include_that_matches_nothing_is_not_dropped() throws IOException {
+        write("all.txt", NODES + "port 6379\ninclude *.inc\n");
+
+        assertThat(ScenarioFormatter.of(loadScenario("like = all.txt")))
+                .contains("that is included");
+    }
+
+    @Test
     void orders_masters_first_and_applies_places_file() throws IOException {
         Scenario scenario = loadScenario("like = nodes.txt, places = places.txt");
 

@@ -129,6 +129,27 @@ class BranchIT {
         assertThat(SeedRuns.of(repeated, 3).hashText()).isEqualTo(branch.changed().hashText());
     }
 
+    @Test
+    void branch_that_ends_before_its_scenario_is_saved_as_a_valid_scenario() throws Exception {
+        Scenario scenario =
+                QuickScenario.read(
+                        """
+                        about = test, lasts = 30s, ends-when-healthy = 2s, world.node-timeout = 1s
+                        workloads = [{ kind = counters, rate = 10 }]
+                        faults = [{ at = 2s, crash = 7000, for = 4s }]
+                        """,
+                        "test.conf",
+                        new TreeMap<>());
+        Branch branch =
+                branch(scenario, 1, Duration.ofSeconds(5), List.of("pause = 7004, for = 15s"));
+        Scenario lengthened = branch.original().scenario();
+
+        assertThat(lengthened.duration()).isLessThan(scenario.duration());
+        Scenario saved =
+                QuickScenario.read(ScenarioFormatter.of(lengthened), "saved.conf", new TreeMap<>());
+        assertThat(SeedRuns.of(saved, 1).hash()).isEqualTo(branch.original().hash());
+    }
+
     /// The scenario's only election is over after 16 s; a second one would require 7003 to fail
     /// too.
     @Test
