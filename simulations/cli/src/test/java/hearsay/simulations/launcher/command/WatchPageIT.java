@@ -126,6 +126,7 @@ class WatchPageIT {
                 List.of("--cluster", "no", "--replicas", "1", "--enable-debug-command", "yes"),
                 (browser, cluster) -> {
                     browser.awaitText("#answer .sentences", "Clients are served.");
+                    checkAddressForgetsView(browser, port);
                     try (var master = new Jedis("127.0.0.1", port, 60_000);
                             var replica = new Jedis("127.0.0.1", port + 1, 60_000)) {
                         master.configSet("requirepass", "secret");
@@ -382,5 +383,16 @@ return new Promise(done => new EventSource('/events' + location.search).addEvent
                     browser.awaitText("#cluster [role=status]", "All nodes reach each other again");
                     browser.awaitText("#events .line span", "healed: " + HEARSAY_PORT);
                 });
+    }
+
+    /// A reload would otherwise return to the view.
+    private static void checkAddressForgetsView(Browser browser, int port) {
+        browser.clickText("" + port);
+        browser.awaitText("#cluster .whose", "" + port);
+        // The page writes this itself only after a pause in its updates.
+        browser.executeScript("history.replaceState(null, '', '#t=1&eyes=%s')".formatted(port));
+        browser.press(Keys.ESCAPE);
+        browser.awaitText("#cluster .whose", "This is ");
+        assertThat(browser.currentUrl()).doesNotContain("eyes=");
     }
 }
