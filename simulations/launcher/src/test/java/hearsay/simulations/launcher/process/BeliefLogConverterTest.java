@@ -2,6 +2,7 @@ package hearsay.simulations.launcher.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.simulations.launcher.program.NodeKind;
 import hearsay.simulations.observer.eventlog.NodeNames;
 import hearsay.simulations.simulator.judge.belief.BeliefLog;
 import java.util.List;
