@@ -46,18 +46,6 @@ public record DrawnState(Map<String, Disc> discs, List<String> owners) {
             return new Replies(silence, Map.of(), List.of(), false);
         }
 
-        /// Until its first tick, a restarted replica names its master only in CLUSTER NODES.
-        String masterPort() {
-            String masterId = self().map(ClusterNodesLine::masterId).orElse("");
-            String listed =
-                    clusterNodes.stream()
-                            .filter(line -> line.id().equals(masterId))
-                            .map(line -> "" + line.port())
-                            .findFirst()
-                            .orElse("");
-            return info.getOrDefault("master_port", listed);
-        }
-
         Optional<ClusterNodesLine> self() {
             return clusterNodes.stream().filter(ClusterNodesLine::isMyself).findFirst();
         }
@@ -115,7 +103,7 @@ public record DrawnState(Map<String, Disc> discs, List<String> owners) {
         assertThat(disc.role)
                 .as(about)
                 .isEqualTo(replies.info.get("role").replace("slave", "replica"));
-        assertThat(disc.master).as(about).isEqualTo(replies.masterPort());
+        assertThat(disc.master).as(about).isEqualTo(replies.info.getOrDefault("master_port", ""));
         String count = replies.info.getOrDefault("db0", "keys=0,").split("[=,]", -1)[1];
         if (!disc.keys.startsWith("≈")) assertThat(disc.keys).as(about).startsWith(count + " key");
     }
